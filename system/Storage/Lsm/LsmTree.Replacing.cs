@@ -32,8 +32,9 @@ public sealed partial class LsmTree
         {
             Invariant.Check(replacement.Sequence > _core.LastSequence, "sequences ascend");
             replacement.IsTaken = true;
+            _core.Platform.Probes.Reachable(LsmReplacement.StepProbe);
             await CommitAsync(token => _manifest.ReplaceContentAsync(replacement.Tables, replacement.Sequence, token), cancellationToken);
-            _core.Platform.Probes.Reachable("lsm.replaced");
+            _core.Platform.Probes.Reachable(LsmReplacement.StepProbe);
         }
         finally
         {

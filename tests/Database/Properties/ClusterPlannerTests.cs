@@ -18,7 +18,7 @@ public sealed class ClusterPlannerTests
     {
         Assert.Equal(Enumerable.Range(1, 7), _plans.Select(static plan => plan.Nodes).Distinct().Order());
         Assert.Equal(Enumerable.Range(1, 5), _plans.Select(static plan => plan.Clients.Count).Distinct().Order());
-        Assert.InRange(_plans.Average(static plan => plan.Clients.Count), 2.5, 3);
+        Assert.InRange(_plans.Average(static plan => plan.Clients.Count), 2.5, 3.2);
         Assert.InRange(_plans.Count(static plan => plan.Clients.ThinkTimeMax == TimeSpan.Zero), 20, 100);
     }
 

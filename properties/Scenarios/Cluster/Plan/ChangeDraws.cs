@@ -47,7 +47,9 @@ internal sealed class ChangeDraws(ClusterPlanner planner)
         var changes = new List<PlannedChange>();
         TimeSpan pauseMax = plan.FaultPace * (1 << planner.Draw("operator.pause-max", 3));
         int absencePercent = planner.Pick("operator.absences", [0, 75, 75]);
-        TimeSpan at = plan.ElectionTimeout * 3;
+
+        // Beside maneuvers, the operator begins when the first of them has replaced the leader.
+        TimeSpan at = plan.ElectionTimeout * (plan.Maneuvers.Count > 0 ? 5.5 : 3);
         while (at < plan.SafetyTime && changes.Count < ChangesMax)
         {
             bool hasAbsence = planner.Draw("operator.absence", 100) < absencePercent;

@@ -17,9 +17,13 @@ internal sealed class FaultSources(ClusterPlanner planner)
     private const int AmountMax = 100_000;
     private const int Interruptions = 5;
     private const int SlowCalls = 10;
+    private const int InstallationSteps = 3;
+    private const int InstallationFaults = 2;
+    private const int WritersMin = 2;
 
     /// <summary>With so few entries between flushes, most of a state is in tables, and a node that lags needs a snapshot.</summary>
-    private const int FewEntries = 8;
+    private const int FewEntries = 4;
+    private const int ManyEntries = 1_000;
 
     private static readonly ImmutableArray<int> OtherSourcesPercents = [0, 0, 0, 15, 30, 60];
     private static readonly ImmutableArray<FaultTarget> Targets =
@@ -35,6 +39,7 @@ internal sealed class FaultSources(ClusterPlanner planner)
     private static readonly ImmutableArray<(string Probe, MachineFaultKind Kind, int SkipMax)> SnapshotSteps =
     [
         ("raft.snapshot-needed", ResetConnections, 3), ("repl.snapshot-send.step", ResetConnections, 12),
+        ("repl.snapshot-send.step", Crash, 12), ("repl.snapshot-send.step", Stop, 12),
         ("repl.snapshot-receive.step", Crash, 12), ("repl.snapshot-receive.step", Stop, 12),
     ];
 
@@ -47,10 +52,10 @@ internal sealed class FaultSources(ClusterPlanner planner)
         ("network", 1, 1, AddNetwork),
         ("disk", 1, 1, AddDisk),
         ("events", 3, 1, AddTriggers),
-        ("lags", 4, 1, AddLags),
+        ("lags", 5, 1, AddLags),
         ("slow-calls", 2, 1, AddSlowCalls),
-        ("catch-ups", 2, 3, AddCatchUps),
-        ("maneuvers", 4, 3, AddManeuvers),
+        ("catch-ups", 3, 3, AddCatchUps),
+        ("maneuvers", 6, 3, AddManeuvers),
         ("operator", 5, 1, new ChangeDraws(planner).AddTo),
         ("damage", 2, 3, AddDamage),
     ];
@@ -60,11 +65,36 @@ internal sealed class FaultSources(ClusterPlanner planner)
         var sources = Array.FindAll(All, source => source.NodesMin <= plan.Nodes);
         string main = planner.Pick("source", [.. sources.SelectMany(static source => Enumerable.Repeat(source.Name, source.Weight))]);
         int percent = planner.Profile == Profiles.Swarm ? planner.Pick("sources", OtherSourcesPercents) : 75;
-        return sources.Where(source => source.Name == main || planner.Draw($"source.{source.Name}", 100) < percent)
+        return sources.Where(source => source.Name == main || planner.Draw($"source.{source.Name}", 100) < PercentOf(source.Name))
             .Aggregate(AddDelays(AddChance(plan)), static (before, source) => source.AddTo(before));
+
+        // Only the operator asks a former leader about the members, and it makes changes that such a leader misses.
+        int PercentOf(string source) => (main, source) is ("maneuvers", "operator") ? Math.Max(percent, 40) : percent;
     }
 
     public ClusterPlan AddOrdinary(ClusterPlan plan) => AddDisk(AddNetwork(AddScript(AddChance(plan))));
+
+    /// <summary>Draws faults between the steps with which a node replaces its state by a snapshot.</summary>
+    public static IEnumerable<TriggeredFault<MachineFaultKind>> DrawAtInstallation(Func<string, int, int> draw) =>
+        Enumerable.Range(0, InstallationFaults).Select(_ => new TriggeredFault<MachineFaultKind>(
+            From: TimeSpan.Zero, "lsm.replace.step", draw("installation.step", InstallationSteps), Machine: 0,
+            draw("installation.kind", 3) switch { 0 => Crash, 1 => PowerLoss, _ => FailedDiskCall }, Argument: 0, Duration: TimeSpan.Zero));
+
+    /// <summary>
+    /// A node that lags or has lost its office does harm only if writes go on, and a client that does not wait for them looks at it.
+    /// </summary>
+    private static ClusterPlan WithWritersAndReader(ClusterPlan plan)
+    {
+        int added = Math.Max(0, WritersMin + 1 - plan.Clients.Count);
+        int count = plan.Clients.Count + added;
+        return plan.Admitting(2 * added) with
+        {
+            Clients = plan.Clients with
+            {
+                Count = count, Readers = Math.Clamp(plan.Clients.Readers, 1, count - WritersMin), ReadPercent = 0,
+            },
+        };
+    }
 
     /// <summary>These cause no election and no restart, so they hide nothing.</summary>
     private ClusterPlan AddChance(ClusterPlan plan) => plan with
@@ -83,7 +113,7 @@ internal sealed class FaultSources(ClusterPlanner planner)
             plan.ElectionTimeout * 3, Clog, FaultTarget.Follower, follower, plan.SafetyTime, (int)plan.FaultPace.TotalMilliseconds / 12)))
         with { Disk = plan.Disk with { StallPartsPerMillion = 30_000, StallTimeMax = plan.FaultPace / 4 } };
 
-    private ClusterPlan AddNetwork(ClusterPlan plan)
+    public ClusterPlan AddNetwork(ClusterPlan plan)
     {
         NetworkFaultOptions faults = _faults.OfNetwork() with { MutePartsPerMillion = _faults.Rate("network.mute", 50_000) };
         return plan with
@@ -134,7 +164,7 @@ internal sealed class FaultSources(ClusterPlanner planner)
         var lines = new List<PlannedFault>();
         for (TimeSpan at = plan.ElectionTimeout * 3; at < plan.SafetyTime;)
         {
-            TimeSpan duration = (plan.ElectionTimeout * 3) + (plan.FaultPace * planner.Draw("lag.duration", 5));
+            TimeSpan duration = (plan.ElectionTimeout * 4) + (plan.FaultPace * planner.Draw("lag.duration", 5));
             FaultTarget target = planner.Draw("lag.leader", 4) == 0 ? FaultTarget.Leader : FaultTarget.Follower;
             var lag = new PlannedFault(
                 at, Starve, target, planner.Draw("lag.ordinal", ClusterPlan.NodesMax), duration, _faults.OfStarvedWork());
@@ -145,11 +175,11 @@ internal sealed class FaultSources(ClusterPlanner planner)
             lines.AddRange(Enumerable.Range(lag.Ordinal, lagging).Select(ordinal => lag with { Ordinal = ordinal }));
             lines.Add(new PlannedFault(
                 at + (duration * (10 + planner.Draw("lag.second.at", 20)) / 100), kind, hitsLeader ? FaultTarget.Leader : target,
-                lag.Ordinal, duration * (10 + planner.Draw("lag.second.duration", 50)) / 100, planner.Draw("lag.second.amount", 60_000)));
+                lag.Ordinal, duration * (20 + planner.Draw("lag.second.duration", 40)) / 100, planner.Draw("lag.second.amount", 60_000)));
             at += duration + plan.ElectionTimeout;
         }
 
-        return plan.With(lines) with { ReadsFromDisk = true, FlushEntries = Math.Min(plan.FlushEntries, FewEntries) };
+        return WithWritersAndReader(plan).With(lines) with { ReadsFromDisk = true, FlushEntries = FewEntries };
     }
 
     /// <summary>Holds back single operations after one kind of disk call, while flushes and compactions continue around them.</summary>
@@ -159,19 +189,27 @@ internal sealed class FaultSources(ClusterPlanner planner)
         return plan.With(Enumerable.Range(1, SlowCalls).Select(turn => new TriggeredFault<MachineFaultKind>(
             plan.SafetyTime * turn / (SlowCalls + 1), call, Skip: 0, Machine: 0, Starve, (int)StarvationTarget.Operation,
             plan.SafetyTime * (1 + planner.Draw("slow-calls.duration", 4)) / 12)))
-            with { ReadsFromDisk = true, FlushEntries = Math.Min(plan.FlushEntries, FewEntries / 2) };
+            with { ReadsFromDisk = true, FlushEntries = FewEntries };
     }
 
-    /// <summary>Makes a follower fall behind, and injects faults while it catches up.</summary>
-    private ClusterPlan AddCatchUps(ClusterPlan plan) => plan
-        .With([new PlannedFault(plan.ElectionTimeout * 3, Crash, FaultTarget.Follower, 0, plan.SafetyTime / 4, 0)])
-        .With(Enumerable.Range(0, Interruptions).Select(_ =>
-        {
-            (string probe, MachineFaultKind kind, int skipMax) = planner.Pick("catch-up.step", SnapshotSteps);
-            return new TriggeredFault<MachineFaultKind>(
-                From: TimeSpan.Zero, probe, planner.Draw("catch-up.skip", skipMax), Machine: 0, kind, Argument: 0,
-                plan.FaultPace * planner.Draw("catch-up.duration", 300) / 100);
-        }));
+    /// <summary>
+    /// Makes a follower fall behind, and injects faults while it catches up. A run repeats two kinds of them, so that in many runs the
+    /// follower stays up and keeps what the interrupted transfers have left.
+    /// </summary>
+    private ClusterPlan AddCatchUps(ClusterPlan plan)
+    {
+        var steps = new[] { planner.Pick("catch-ups.step", SnapshotSteps), planner.Pick("catch-ups.step", SnapshotSteps) };
+        return WithWritersAndReader(plan with { FlushEntries = FewEntries, SnapshotChunkBytes = 1 })
+            .With([new PlannedFault(plan.ElectionTimeout * 3, Crash, FaultTarget.Follower, 0, plan.SafetyTime / 4, 0)])
+            .With(planner.Draw("catch-ups.installation", 2) == 1 ? DrawAtInstallation(planner.Draw) : [])
+            .With(Enumerable.Range(0, Interruptions).Select(_ =>
+            {
+                (string probe, MachineFaultKind kind, int skipMax) = planner.Pick("catch-up.step", steps);
+                return new TriggeredFault<MachineFaultKind>(
+                    From: TimeSpan.Zero, probe, planner.Draw("catch-up.skip", skipMax), Machine: 0, kind, Argument: 0,
+                    plan.FaultPace * planner.Draw("catch-up.duration", 300) / 100);
+            }));
+    }
 
     /// <summary>A clock that crawls exceeds the drift bound of leases, so such a run has none.</summary>
     private ClusterPlan AddManeuvers(ClusterPlan plan)
@@ -179,7 +217,8 @@ internal sealed class FaultSources(ClusterPlanner planner)
         ManeuverKind[] kinds =
         [
             ManeuverKind.FormerLeaderReturns, ManeuverKind.LeadersAlternate, ManeuverKind.FollowerStopsWhileItWrites,
-            ManeuverKind.LeaderMissesTwoTerms, ManeuverKind.SlowLeaderStays,
+            ManeuverKind.LeaderMissesTwoTerms, ManeuverKind.LeaderMissesTwoTerms,
+            ManeuverKind.SlowLeaderStays, ManeuverKind.SlowLeaderStays,
         ];
         kinds = [planner.Pick("maneuvers.kind", kinds), planner.Pick("maneuvers.kind", kinds)];
         var maneuvers = new List<PlannedManeuver>();
@@ -188,7 +227,9 @@ internal sealed class FaultSources(ClusterPlanner planner)
             maneuvers.Add(new(at, planner.Pick("maneuver.kind", kinds), plan.ElectionTimeout * (2 + planner.Draw("maneuver.duration", 5))));
         }
 
-        plan = plan with { Maneuvers = maneuvers };
+        // Only a state in memory is applied within the turn in which the former leader handles its queue.
+        int flushEntries = kinds.Contains(ManeuverKind.LeaderMissesTwoTerms) ? ManyEntries : plan.FlushEntries;
+        plan = WithWritersAndReader(plan) with { Maneuvers = maneuvers, FlushEntries = flushEntries };
         return kinds.Contains(ManeuverKind.SlowLeaderStays)
             ? plan with { LeaseDriftBoundPartsPerMillion = -1, Clients = plan.Clients with { LeaseReadPercent = 0 } } : plan;
     }

@@ -33,7 +33,7 @@ internal sealed class SettingDraws(Func<string, int, int> draw)
 
     private ClusterPlan WithNodes(ClusterPlan plan)
     {
-        bool leases = OneIn("leases", 2);
+        bool leases = !OneIn("leases.off", 3);
         bool finds = OneIn("finding", 6);
         return plan.Under(Restrictions.LeaseClocks, leases) with
         {
@@ -42,7 +42,7 @@ internal sealed class SettingDraws(Func<string, int, int> draw)
             // Machines drift by 100,000 parts per million at most, in either direction: the fastest clock runs 1.1 / 0.9 times as fast as
             // the slowest.
             LeaseDriftBoundPartsPerMillion = leases ? 250_000 : -1,
-            Clients = plan.Clients with { LeaseReadPercent = leases ? 50 : 0 },
+            Clients = plan.Clients with { LeaseReadPercent = !leases ? 0 : OneIn("leases.only", 2) ? 100 : 50 },
             Finding = finds ? new FindingPlan(OneIn("finding.by-number", 2), draw("finding.move", 3) * 50) : null,
             NodesMove = !finds && OneIn("moves", 4),
             AppendBytesMax = OneIn("small-appends", 3) ? 1 + draw("small-appends.bytes", 500) : plan.AppendBytesMax,

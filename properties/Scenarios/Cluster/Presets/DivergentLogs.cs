@@ -53,6 +53,7 @@ internal static class DivergentLogs
             FlushEntries = 2 + draw("divergent-logs.flush-entries", 3),
             ChancePoints = drawn.ChancePoints,
             Faults = cuts,
+            Triggers = [.. FaultSources.DrawAtInstallation(draw)],
         };
     }
 }

@@ -160,9 +160,11 @@ internal sealed partial class RecordingClient(
     private Task StepAsync(CancellationToken stop)
     {
         int choice = _random!.Next(100);
-        if (choice < plan.Clients.ReadPercent || number >= plan.Clients.Count - plan.Clients.Readers)
+        bool onlyReads = number >= plan.Clients.Count - plan.Clients.Readers;
+        if (choice < plan.Clients.ReadPercent || onlyReads)
         {
-            return (choice % 3) switch
+            // A client that only reads has no items.
+            return (choice % (onlyReads ? 2 : 3)) switch
             {
                 0 => ReadCounterAsync(_random.Next(history.Counters.Count), stop),
                 1 => ReadRegisterAsync(_random.Next(history.Registers.Count), stop),

@@ -7,6 +7,7 @@ using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -169,17 +170,32 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     private async Task<bool> LeaderMissesTwoTermsAsync(ClusterNode first, TimeSpan duration, CancellationToken cancellationToken)
     {
         ulong term = cluster.Elections.NewestTerm;
-        await faults.PlayAsync(faults.Translate(MachineFaultKind.DiskStall, first.Machine, duration), cancellationToken);
-        bool hasSuccessor = await HappensAsync(
-            () => cluster.Commits.At(cluster.Commits.Newest).Term > term, static () => { }, duration, cancellationToken);
+        bool hasSuccessor = await StallUntilAsync(first, () => cluster.Commits.At(cluster.Commits.Newest).Term > term, cancellationToken);
         if (!hasSuccessor || cluster.Leader is not { } second || second == first)
         {
             return false;
         }
 
-        await faults.HoldAndStopAsync(second.Machine);
-        await faults.RecoverAsync([second.Machine], duration, cancellationToken);
-        return true;
+        ulong secondTerm = cluster.Elections.NewestTerm;
+        Task<bool> hasThird = StallUntilAsync(first, () => LeaderAfter(secondTerm) is not null, cancellationToken);
+        await Join.AllAsync([hasThird, faults.HoldAndStopAsync(second.Machine)]);
+        await faults.RecoverAsync([second.Machine], duration / 2, cancellationToken);
+        return await hasThird;
+    }
+
+    /// <summary>Renews a stall of a disk until the condition holds, and lets the last one run out. Returns false on a timeout.</summary>
+    private async Task<bool> StallUntilAsync(ClusterNode node, Func<bool> condition, CancellationToken cancellationToken)
+    {
+        for (int left = PatienceElectionTimeouts; left > 0; left--)
+        {
+            await faults.PlayAsync(faults.Translate(MachineFaultKind.DiskStall, node.Machine, plan.ElectionTimeout), cancellationToken);
+            if (await HappensAsync(condition, static () => { }, plan.ElectionTimeout / 2, cancellationToken))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private async Task<bool> FollowerStopsWhileItWritesAsync(ClusterNode leader, TimeSpan duration, CancellationToken cancellationToken)

@@ -35,8 +35,8 @@ public enum ManeuverKind
     LeaderStopsAsFollowerFails,
 
     /// <summary>
-    /// Stall the leader's disk, and stop its successor gracefully once that has committed an entry. The first leader then finds the writes
-    /// of its clients and the messages of two later terms in its queue, and handles them all in one turn.
+    /// Stall the leader's disk until a third leader is elected, and stop the second gracefully once it has committed an entry. The first
+    /// leader then finds the writes of its clients and the messages of two later terms in its queue, and handles them all in one turn.
     /// </summary>
     LeaderMissesTwoTerms,
 }

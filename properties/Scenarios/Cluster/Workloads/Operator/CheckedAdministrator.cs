@@ -16,7 +16,7 @@ namespace SimGraph.Properties.Cluster.Workloads.Operator;
 internal sealed class CheckedAdministrator(World world, IPlatform platform, ClusterPlan plan, ClusterUnderTest cluster, KeptQuorum quorum)
 {
     private static readonly NodeId Unknown = new(99);
-    private readonly ClusterAdministrator _client = new(platform, cluster.Client);
+    private ClusterAdministrator _client = new(platform, cluster.Client);
     private Membership? _settled;
 
     /// <summary>True from the start of a change until one succeeds. Meanwhile, an attempt that has timed out may take effect.</summary>
@@ -30,6 +30,21 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
 
     public Task<Membership> DescribeAsync(CancellationToken stop) =>
         CheckAsync(_client.DescribeAsync(stop), "the members", static _ => true);
+
+    /// <summary>
+    /// Reads the members before a change. Most changes get a new client, as each call of the command line does, so they can reach a new
+    /// leader while other clients stay with the former one.
+    /// </summary>
+    public async Task<Membership> BeginAsync(PlannedChange change, CancellationToken stop)
+    {
+        if (!change.IsFollowUp && !plan.Operator.SharesAdministrator)
+        {
+            await _client.StopAsync();
+            _client = new(platform, cluster.Client);
+        }
+
+        return await DescribeAsync(stop);
+    }
 
     public Task<Membership> AddAsync(ClusterNode node, CancellationToken stop) => ChangeAsync(
         _client.AddLearnerAsync(node.Id, node.Address, PriorityOf(node), stop), $"the addition of n{node.Id}",

@@ -145,7 +145,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     {
         try
         {
-            Membership members = await administrator.DescribeAsync(stop);
+            Membership members = await administrator.BeginAsync(change, stop);
             await NameWrongVoterAsync(platform, administrator, members, change, stop);
             if (Repairs(change) && members.Voters.FirstOrDefault(voter => NodeOf(voter).IsGone) is { } dead)
             {
