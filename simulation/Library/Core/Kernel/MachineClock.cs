@@ -53,10 +53,11 @@ public sealed class MachineClock
         _world.Trace.Emit(TraceKind.ClockJump, machine, by.Ticks);
     }
 
-    /// <summary>Changes the rate of both clocks.</summary>
+    /// <summary>Changes the rate of both clocks, and so of the timers that are running.</summary>
     public void SetDrift(Machine machine, int partsPerMillion)
     {
         Rebase();
+        machine.Process?.FollowClockRate(Million + _drift, Million + partsPerMillion);
         _drift = partsPerMillion;
         machine.Process?.Disturbances.Note(Disturbance.OfProcess);
         _world.CountFault("clock.drift");

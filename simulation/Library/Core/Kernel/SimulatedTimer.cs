@@ -84,6 +84,19 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
 
     internal void Resume() => _process.World.Scheduler.Schedule(this, _ticksLeft);
 
+    /// <summary>Keeps the time that is left by the machine's own clock, rounded up, when the rate of that clock changes.</summary>
+    internal void FollowRate(long former, long rate)
+    {
+        Scheduler scheduler = _process.World.Scheduler;
+        (bool runs, long cause) = (IsScheduled, Cause);
+        _ticksLeft = (long)((((Int128)(runs ? scheduler.TakeBack(this) : _ticksLeft) * former) + former) / rate) + 1;
+        if (runs)
+        {
+            Resume();
+            Cause = cause;
+        }
+    }
+
     internal void FireAfterResume()
     {
         if (_isHeld && _process.IsAlive)
