@@ -1,3 +1,4 @@
+using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Replication.Node;
@@ -87,12 +88,20 @@ internal sealed class ReplicaInbox
     public void Close() => _events.Close();
 
     /// <summary>Closes the queue when its reader ends. Queued inspections are refused, because their callers wait for them.</summary>
-    public void Abandon()
+    /// <returns>The snapshots of the dropped events, which the caller must abandon.</returns>
+    public List<StagedState> Abandon()
     {
         Close();
+        var snapshots = new List<StagedState>();
         while (TryReceive(out ReplicaEvent dropped))
         {
             dropped.Inspection?.Refuse();
+            if (dropped.Snapshot is { } snapshot)
+            {
+                snapshots.Add(snapshot);
+            }
         }
+
+        return snapshots;
     }
 }

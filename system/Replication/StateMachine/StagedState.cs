@@ -64,6 +64,14 @@ internal sealed class StagedState(LogPosition position, LsmReplacement replaceme
     /// <summary>Discards the state. Idempotent.</summary>
     public async Task AbandonAsync() => await replacement.AbandonAsync();
 
+    public static async Task AbandonAllAsync(IEnumerable<StagedState?> states)
+    {
+        foreach (StagedState state in states.OfType<StagedState>())
+        {
+            await state.AbandonAsync();
+        }
+    }
+
     /// <summary>Extends a chained hash by one chunk.</summary>
     public static ulong NextHash(ulong before, ReadOnlySpan<byte> chunk) => XxHash3.HashToUInt64(chunk, unchecked((long)before));
 

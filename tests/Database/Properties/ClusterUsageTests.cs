@@ -80,6 +80,32 @@ public sealed class ClusterUsageTests
         Assert.NotNull(MembershipSteps.FindMistake(before, new([first with { Address = "n1:2" }], [])));
     }
 
+    // The follower's state hangs in a read, so its log fills up, and a snapshot waits for that state. The next read fails during a stop.
+    [Fact]
+    public void A_node_that_fails_abandons_the_snapshot_that_it_has_received()
+    {
+        const int NextRead = (int)StarvationTarget.NextRead;
+        TimeSpan millisecond = TimeSpan.FromMilliseconds(1);
+        RunResult result = Run(new ClusterPlan
+        {
+            Clients = new() { Count = 2, ThinkTimeMax = millisecond * 30 },
+            SafetyTime = millisecond * 4_000,
+            Priorities = 1,
+            ReadsFromDisk = true,
+            FlushEntries = 8,
+            Sizes = new(LargePercent: 100, LargeBytes: 4_096, LogCommands: 1),
+            Options = [new("Tree.TablesOpenMax", 0)],
+            Faults =
+            [
+                new(millisecond * 2_000, MachineFaultKind.Starve, FaultTarget.AnyMachine, 2, millisecond * 1_050, NextRead),
+                new(millisecond * 3_000, MachineFaultKind.Stop, FaultTarget.Numbered, 2, millisecond * 300, 0),
+                new(millisecond * 3_001, MachineFaultKind.ReadError, FaultTarget.AnyMachine, 2, millisecond * 100, 0),
+            ],
+        });
+
+        Assert.True(result.Probes["raft.snapshot-installed"].Hits > result.Probes["repl.snapshot-installed"].Hits);
+    }
+
     private static RunResult Run(ClusterPlan plan)
     {
         RunResult result = new ClusterScenario().Run(new WorldOptions { Seed = 1 }, plan).Result;
