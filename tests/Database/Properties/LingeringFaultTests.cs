@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties;
 
-/// <summary>The rules for undisturbed machines do not blame the database for the late or indirect effects of a fault.</summary>
+/// <summary>The rules for undisturbed machines do not blame the database for a load, or for the late effects of a fault.</summary>
 public sealed class LingeringFaultTests
 {
     private static readonly TimeSpan Millisecond = TimeSpan.FromMilliseconds(1);
@@ -57,6 +57,27 @@ public sealed class LingeringFaultTests
 
         Assert.All(results, static result => Assert.True(result.Counters["client.operations-on-healthy-cluster"] > 0));
     }
+
+    [Fact]
+    public void An_overloaded_leader_may_refuse_one_client_many_times()
+    {
+        RunResult[] results = Run(Short with
+        {
+            Clients = new() { ThinkTimeMax = TimeSpan.Zero },
+            Network = new() { LatencyBase = Millisecond * 4 },
+            Sizes = new(LargePercent: 100, LargeBytes: 4_096, LogCommands: 1),
+        });
+
+        Assert.Contains(results, static result => result.Probes.ContainsKey("repl.overloaded"));
+    }
+
+    [Fact]
+    public void A_client_whose_progress_is_awaited_reads_within_the_limit_of_the_server() => Run(Short with
+    {
+        SafetyTime = Millisecond * 2_000,
+        Network = new() { WindowBytes = 1024 },
+        Http = new() { Clients = 1, Companions = 59, ReadTimeMax = Millisecond * 60_000, RequestLimit = Millisecond * 400 },
+    });
 
     private static RunResult[] Run(ClusterPlan plan)
     {

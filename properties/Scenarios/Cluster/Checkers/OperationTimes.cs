@@ -69,7 +69,9 @@ internal sealed class OperationTimes(
     private bool HasRecovered(TimeSpan begunAt) => IsHealthy(begunAt - LongestPause) && Health.HaveRecovered(Machines)
         && cluster.Nodes.All(node => cluster.Commits.AppliedBy(node.Id) >= _committedBefore);
 
-    private bool IsHealthy(TimeSpan since) => cluster.Leader?.Office?.IsSettled(since) is true
+    /// <summary>A leader at one of its limits refuses requests, and others may take the room each time before a client returns.</summary>
+    private bool IsHealthy(TimeSpan since) => cluster.Leader is { Office: { } office } leader && office.IsSettled(since)
+        && leader.OverloadedAt < since
         && Machines.All(one => one.Process is { } process && Health.IsUndisturbed(process, since, Disturbance.OfBackground)
             && Machines.All(other => Health.AreUndisturbed(one, other, since)));
 }

@@ -34,12 +34,19 @@ internal sealed class HttpVisitor(
 
     private HttpPlan Plan => run.Plan.Http!;
 
+    /// <summary>
+    /// Progress is measured in increments. A slow reader may rarely get to send one, because a server cuts a long response at its time
+    /// limit, and a busy service does not refuse requests fairly.
+    /// </summary>
+    private bool IsAwaited => Restrictions.MeasurableProgress.AppliesIf(
+        world.Now > run.FaultsEnd + MixedWorkloadTimeMax || world.Hold.IsActive || run.IsSpent, world);
+
     public void Boot() => machine.Boot(RunAsync);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _random = platform.Random.Get("workload");
-        _caller = new HttpCaller(world, platform, () => run.IsSpent ? TimeSpan.Zero : Plan.ReadTimeMax);
+        _caller = new HttpCaller(world, platform, () => IsAwaited ? TimeSpan.Zero : Plan.ReadTimeMax);
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
         _values = new HttpValueCheck(world, SendAsync);
@@ -62,9 +69,7 @@ internal sealed class HttpVisitor(
             return CreateAsync(stop);
         }
 
-        // Progress is measured in increments. A slow reader may rarely get to send one, and a busy service does not refuse requests fairly.
-        bool isAwaited = world.Now > run.FaultsEnd + MixedWorkloadTimeMax || world.Hold.IsActive || run.IsSpent;
-        if (Restrictions.MeasurableProgress.AppliesIf(isAwaited, world))
+        if (IsAwaited)
         {
             return IncrementAsync(node, stop);
         }
