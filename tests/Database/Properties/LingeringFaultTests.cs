@@ -63,7 +63,9 @@ public sealed class LingeringFaultTests
     {
         RunResult[] results = Run(Short with
         {
-            Clients = new() { ThinkTimeMax = TimeSpan.Zero },
+            HeartbeatInterval = Millisecond * 50,
+            ElectionTimeout = Millisecond * 200,
+            Clients = new() { Count = 5, ReadPercent = 0, ThinkTimeMax = TimeSpan.Zero },
             Network = new() { LatencyBase = Millisecond * 4 },
             Sizes = new(LargePercent: 100, LargeBytes: 4_096, LogCommands: 1),
         });

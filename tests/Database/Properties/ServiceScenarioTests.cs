@@ -2,6 +2,7 @@ using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workloads.Http;
 using SimGraph.Properties.Fanout;
 using SimGraph.Properties.Http;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -46,6 +47,25 @@ public sealed class ServiceScenarioTests
                 silence.End();
             }).Exited;
         }).Violation?.Name);
+
+    [Fact]
+    public void A_server_that_reads_for_its_answer_does_not_hang() =>
+        Assert.Null(new World(new WorldOptions { Seed = 1 }).Run(async (world, _) =>
+        {
+            world.ToleratedDelay = TimeSpan.FromMilliseconds(50);
+            DiskLatency slow = DiskLatency.Around(world.ToleratedDelay / 10);
+            Machine server = world.AddMachine("server", new MachineOptions { Disk = new() { Metadata = slow } });
+            await server.Boot(async (platform, stop) =>
+            {
+                var silence = new ServerSilence(server, new() { Cluster = null, RequestLimit = TimeSpan.FromSeconds(1) }, "GET", "/audit");
+                while (world.Now < TimeSpan.FromSeconds(3))
+                {
+                    await platform.Disk.ExistsAsync("audit", stop);
+                }
+
+                silence.End();
+            }).Exited;
+        }).Violation?.Message);
 
     [Fact]
     public void A_delayed_disk_call_disturbs_its_process_until_it_ends() =>

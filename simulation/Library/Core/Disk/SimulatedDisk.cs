@@ -239,6 +239,7 @@ public sealed partial class SimulatedDisk : MachineDevice
         Changes += operation.OnlyReads ? 0 : 1;
         long duration = Duration(latency, operation.Path);
         process.Disturbances.NoteDelay(duration);
+        process.TimeInReads += TimeSpan.FromTicks(operation.OnlyReads ? duration : 0);
         _world.Scheduler.Schedule(operation, duration);
         ulong action = ((ulong)operation.Error * 2) + (operation.OnlyReads ? 0UL : 1);
         _world.Trace.Triggers.ObserveSite(_machine, onDisk: true, action, operation.Path);

@@ -1,5 +1,6 @@
 // A client that gives up ends the connection, and so releases the server from its answer. That must not hide a request that hangs. A
 // server without a cluster still answers at its own deadline, so only a fault of its own process is a reason to be silent for longer.
+// A stream has no deadline, and may have to read much before it can send anything. So the time of the server's reads is no silence.
 
 using SimGraph.Http;
 using SimGraph.Simulation.Kernel;
@@ -19,16 +20,18 @@ internal sealed class ServerSilence(Machine server, HttpOptions options, string 
     private readonly Incarnation _process = server.Process!;
     private TimeSpan? _since = server.World.Now;
     private TimeSpan _limit = options.RequestLimit;
+    private TimeSpan _readBefore = server.Process!.TimeInReads;
 
     /// <summary>The server has sent a part. An endless stream may now be idle until its next heartbeat.</summary>
-    public void Begin() => (_since, _limit) = (server.World.Now, new[] { options.RequestLimit, options.BeatInterval }.Max());
+    public void Begin() => (_since, _limit, _readBefore) =
+        (server.World.Now, new[] { options.RequestLimit, options.BeatInterval }.Max(), _process.TimeInReads);
 
     /// <summary>The server sends a part, or either side ends the connection.</summary>
     public void End()
     {
         World world = server.World;
         TimeSpan? silence = world.Now - _since;
-        TimeSpan allowed = (_limit * LimitFactor) + (world.ToleratedDelay * CallsAfterLimit);
+        TimeSpan allowed = (_limit * LimitFactor) + (world.ToleratedDelay * CallsAfterLimit) + (_process.TimeInReads - _readBefore);
         _since = null;
         if (silence > allowed && Health.IsUndisturbed(_process, world.Now - allowed, Disturbance.OfBackground)
             && !Exemptions.ImportWithoutDeadline.AppliesIf(HttpRequest.RouteOf(target) == "import", world))
