@@ -63,11 +63,10 @@ public sealed class LingeringFaultTests
     {
         RunResult[] results = Run(Short with
         {
-            HeartbeatInterval = Millisecond * 50,
-            ElectionTimeout = Millisecond * 200,
-            Clients = new() { Count = 5, ReadPercent = 0, ThinkTimeMax = TimeSpan.Zero },
+            SafetyTime = Millisecond * 4_000,
+            Clients = new() { Readers = 1, ThinkTimeMax = TimeSpan.Zero },
             Network = new() { LatencyBase = Millisecond * 4 },
-            Sizes = new(LargePercent: 100, LargeBytes: 4_096, LogCommands: 1),
+            Options = [new("Replica.InboxBytesMax", 0)],
         });
 
         Assert.Contains(results, static result => result.Probes.ContainsKey("repl.overloaded"));
