@@ -14,7 +14,7 @@ namespace SimGraph.Properties.Cluster;
 /// <content>The one program of a member: the node, and the components that the workloads add.</content>
 internal sealed partial class ClusterNode
 {
-    private static readonly TimeSpan NodeOutlivesComponents = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan PauseBetweenStops = TimeSpan.FromMilliseconds(300);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
@@ -73,10 +73,12 @@ internal sealed partial class ClusterNode
 
     private async Task StopAllAsync(IPlatform platform, ReplicaNode replica, MemberComponent[] components, Random random)
     {
-        if (components.Length > 0 && random.Next(4) == 0)
+        bool nodeStopsFirst = components.Length > 0 && random.Next(4) == 0;
+        if (nodeStopsFirst)
         {
-            // The other order must be safe too: the components then call a node that has stopped.
+            // The other order must be safe too: the components then get requests for a node that has stopped.
             await StopNodeAsync();
+            await platform.Clock.DelayAsync(PauseBetweenStops, Uninterrupted.Token);
         }
 
         foreach (MemberComponent component in Enumerable.Reverse(components))
@@ -84,10 +86,10 @@ internal sealed partial class ClusterNode
             await RepeatStopAsync(() => HostedPrograms.StopAsync(component.StopAsync, random), HasLongDiskStalls);
         }
 
-        if (components.Length > 0 && random.Next(2) == 0)
+        if (components.Length > 0 && !nodeStopsFirst && random.Next(2) == 0)
         {
             // The node must keep running without them.
-            await platform.Clock.DelayAsync(NodeOutlivesComponents, Uninterrupted.Token);
+            await platform.Clock.DelayAsync(PauseBetweenStops, Uninterrupted.Token);
         }
 
         await StopNodeAsync();
