@@ -21,6 +21,8 @@ internal sealed class ElectionChecker(ICheckedWorld world, FollowedMemberships m
     /// <summary>The newest term that has a leader; 0 for none.</summary>
     public ulong NewestTerm { get; private set; }
 
+    public bool HasLedSince(ulong term, NodeId node) => _leaders.Any(led => led.Key >= term && led.Value == node);
+
     /// <summary>Describes the role that a node has last reported.</summary>
     public string Describe(NodeId node) => !_roles.TryGetValue(node, out (ConsensusRole Role, ulong Term, NodeId? Leader) last) ? "starting"
         : RaftText.Of(last.Role, last.Term) + (last.Leader is { } leader && leader != node ? $", follows n{leader}" : string.Empty)

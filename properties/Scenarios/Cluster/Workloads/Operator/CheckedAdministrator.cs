@@ -10,8 +10,8 @@ namespace SimGraph.Properties.Cluster.Workloads.Operator;
 
 /// <summary>
 /// Sends the operator's commands and checks their answers. The reported membership must be committed, must not be older than the one that
-/// was committed at the time of the request, and must show the effect of the command. After a successful change, the
-/// members must stay as they are until the next command.
+/// was committed at the time of the request, and must show the effect of the command. The reported leader must not have been succeeded by
+/// then. After a successful change, the members must stay as they are until the next command.
 /// </summary>
 internal sealed class CheckedAdministrator(World world, IPlatform platform, ClusterPlan plan, ClusterUnderTest cluster, KeptQuorum quorum)
 {
@@ -123,6 +123,7 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
     private async Task<Membership> CheckAsync(Task<ClusterDescription> request, string subject, Func<Membership, bool> showsEffect)
     {
         ulong committed = cluster.Commits.MembershipIndex;
+        ulong term = cluster.Commits.Newest == 0 ? 0 : cluster.Commits.At(cluster.Commits.Newest).Term;
         ClusterDescription described = await request;
         if (described.Index < committed || described.Index > cluster.Commits.Newest)
         {
@@ -131,6 +132,12 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
                 "membership.wrong-answer",
                 $"the operator asked after the membership of entry {committed} was committed, and received that of entry "
                     + $"{described.Index}: '{described.Membership}'; entry {cluster.Commits.Newest} is the newest committed one");
+        }
+        else if (described.Leader is { } leader && !cluster.Elections.HasLedSince(term, leader))
+        {
+            world.Fail(
+                ViolationClass.Safety, "membership.former-leader",
+                $"the operator asked after an entry of term {term} was committed, and n{leader} answered as the leader of an earlier term");
         }
         else if (!showsEffect(described.Membership))
         {
