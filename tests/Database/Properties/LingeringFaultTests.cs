@@ -73,6 +73,17 @@ public sealed class LingeringFaultTests
     }
 
     [Fact]
+    public void Large_requests_wait_while_others_hold_the_memory_of_a_port() => Run(Short with
+    {
+        Nodes = 1,
+        SafetyTime = Millisecond * 15_000,
+        HeartbeatInterval = Millisecond * 20,
+        ElectionTimeout = Millisecond * 60,
+        Sizes = new(LargePercent: 100, LargeBytes: 4_096, LogCommands: 0),
+        Http = new() { Clients = 1, ThinkTimeMax = Millisecond * 1_000, ScarceMemory = true },
+    });
+
+    [Fact]
     public void A_client_whose_progress_is_awaited_reads_within_the_limit_of_the_server() => Run(Short with
     {
         SafetyTime = Millisecond * 2_000,

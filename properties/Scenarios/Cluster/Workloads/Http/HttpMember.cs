@@ -87,7 +87,7 @@ internal sealed class HttpMember(
             if (plan.ScarceMemory)
             {
                 _pressure.Run("fill", token => HttpMemoryPressure.FillServiceAsync(platform, _service, token));
-                _pressure.Run("fill-port", token => HttpMemoryPressure.FillPortAsync(platform, node, token));
+                _pressure.Run("fill-port", token => HttpMemoryPressure.FillPortAsync(platform, member.Member, node, token));
             }
 
             await _front.OpenAsync(stop);

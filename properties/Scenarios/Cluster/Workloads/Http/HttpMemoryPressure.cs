@@ -20,8 +20,16 @@ internal static class HttpMemoryPressure
             platform, random, () => Fill(random.Next(3) == 0 ? service.StreamMemory : service.Memory, 64L << random.Next(12)), stop);
     }
 
-    public static Task FillPortAsync(IPlatform platform, ReplicaNode node, CancellationToken stop) => RepeatAsync(
-        platform, platform.Random.Get("port-memory-pressure"), () => node.ClientMemory is { } budget ? Fill(budget, 64) : [], stop);
+    public static Task FillPortAsync(IPlatform platform, ClusterNode member, ReplicaNode node, CancellationToken stop)
+    {
+        return RepeatAsync(platform, platform.Random.Get("port-memory-pressure"), FillPort, stop);
+
+        List<MemoryLease> FillPort()
+        {
+            member.OverloadedAt = member.Machine.World.Now;
+            return node.ClientMemory is { } budget ? Fill(budget, 64) : [];
+        }
+    }
 
     /// <summary>Call it when no request is in progress.</summary>
     public static void RequireReturned(Machine machine, HttpService service)
