@@ -4,7 +4,7 @@ setlocal DisableDelayedExpansion
 set "SIMGRAPH_LAUNCHER=%~f0"
 call :prepare < nul 1>&2
 if errorlevel 1 exit /b 1
-dotnet "%~dp0soak\bin\Release\net10.0\simgraph.dll" %*
+dotnet "%~dp0soak\bin\Release\net11.0\simgraph.dll" %*
 exit /b %errorlevel%
 
 :prepare
@@ -92,7 +92,7 @@ for %%f in (system simulation properties soak) do call :list %%f /s /xd bin obj 
 exit /b
 
 :list_output
-call :list soak\bin\Release\net10.0 /s
+call :list soak\bin\Release\net11.0 /s
 exit /b
 
 rem With /l, robocopy copies nothing. It lists the path, size and time of each file, to the second; dir shows only minutes.

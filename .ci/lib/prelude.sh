@@ -8,7 +8,7 @@ folder_of_caller=$PWD
 this_script=$(realpath "$0")
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 root=$PWD
-built=bin/Release/net10.0
+built=bin/Release/net11.0
 tool=$root/soak/$built/simgraph.dll
 tools_program=$root/tests/Tools/$built/simgraph-tools.dll
 simgraph=(dotnet "$tool")

@@ -6,7 +6,7 @@ namespace SimGraph.Soak.Processes;
 /// <summary>A folder for a copy of a repository, whose builds leave no process behind.</summary>
 internal class ScratchTree : IDisposable
 {
-    public static readonly string BuildOutput = Path.Combine("bin", "Release", "net10.0");
+    public static readonly string BuildOutput = Path.Combine("bin", "Release", "net11.0");
 
     /// <summary>Where a checkout of SimGraph has the tool.</summary>
     public static readonly string ToolFolder = Path.Combine("soak", BuildOutput);

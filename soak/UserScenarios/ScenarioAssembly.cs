@@ -89,7 +89,7 @@ internal static class ScenarioAssembly
     {
         if (!File.Exists(path))
         {
-            throw Problem($"there is no file {path}; give the path of a built assembly, such as bin/Release/net10.0/My.Tests.dll");
+            throw Problem($"there is no file {path}; give the path of a built assembly, such as bin/Release/net11.0/My.Tests.dll");
         }
 
         string file = Path.GetFullPath(path);

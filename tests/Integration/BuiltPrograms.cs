@@ -8,7 +8,7 @@ internal static class BuiltPrograms
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
     /// <summary>The folder of <see cref="Hosted"/> as that program sees it.</summary>
-    public static string FolderInRun => $"/app/tests/Programs/HostedPrograms/bin/{Configuration}/net10.0";
+    public static string FolderInRun => $"/app/tests/Programs/HostedPrograms/bin/{Configuration}/net11.0";
 
     public static string Hosted { get; } = Of("tests/Programs/HostedPrograms", "SimGraph.HostedPrograms");
 
@@ -18,5 +18,5 @@ internal static class BuiltPrograms
     public static string Sample(string name) => Of($"simulation/samples/{name}", name);
 
     public static string Of(string project, string assembly) =>
-        RepositoryFiles.Find([.. project.Split('/'), "bin", Configuration, "net10.0", $"{assembly}.dll"]);
+        RepositoryFiles.Find([.. project.Split('/'), "bin", Configuration, "net11.0", $"{assembly}.dll"]);
 }

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const programOf = name => join(ROOT, `tests/Programs/${name}/bin/Release/net10.0/SimGraph.${name}.dll`);
+const programOf = name => join(ROOT, `tests/Programs/${name}/bin/Release/net11.0/SimGraph.${name}.dll`);
 
 /** A cluster with faults and elections, which passes. */
 export function writeCluster(folder) {
@@ -83,7 +83,7 @@ function picture(folder, page, exitCode, ...command) {
 }
 
 function simgraph(folder, page, exitCode, ...command) {
-    const all = [join(ROOT, 'soak/bin/Release/net10.0/simgraph.dll'), ...command];
+    const all = [join(ROOT, 'soak/bin/Release/net11.0/simgraph.dll'), ...command];
     return new Promise((resolve, reject) => execFile('dotnet', all, { cwd: folder }, (error, output, errors) => {
         const code = error ? error.code : 0;
         if (code === exitCode) resolve(join(folder, page));

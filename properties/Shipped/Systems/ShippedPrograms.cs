@@ -33,7 +33,7 @@ internal sealed class ShippedPrograms
         }
 
         string Find(string project, string file) =>
-            Path.Join(checkout, project, "bin", configuration, "net10.0", file) is var path && File.Exists(path) ? path
+            Path.Join(checkout, project, "bin", configuration, "net11.0", file) is var path && File.Exists(path) ? path
                 : throw new FileNotFoundException($"--shipped needs {file}: run `dotnet build -c {configuration} {project}`", path);
     }
 

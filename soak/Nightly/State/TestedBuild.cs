@@ -19,7 +19,7 @@ internal sealed partial class TestedBuild
 {
     private const int IdDigits = 12;
 
-    /// <summary>Reaches <c>runtimes/unix/lib/net10.0</c>.</summary>
+    /// <summary>Reaches <c>runtimes/unix/lib/net11.0</c>.</summary>
     private const int FolderDepthMax = 4;
 
     private readonly OwnAssemblies _own = new();

@@ -43,7 +43,7 @@ public sealed class BankProject(PatchingFixture fixture) : IDisposable
         File.WriteAllText(Path.Join(Tool.Folder, "Bank.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <OutputType>Library</OutputType>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <EnableDefaultItems>false</EnableDefaultItems>

@@ -211,7 +211,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
     {
         await fixture.Projects.BuildAsync("FlakyTests", $"-p:Framework={framework}");
         string project = RepositoryFiles.Find("tests", "Programs", "FlakyTests");
-        string path = Path.Join(project, "bin", framework, "Release", "net10.0", "SimGraph.FlakyTests.dll");
+        string path = Path.Join(project, "bin", framework, "Release", "net11.0", "SimGraph.FlakyTests.dll");
         string[] settings = ["RunConfiguration.EnvironmentVariables.FLAKY_REGION=<a> b", "TestRunParameters.region=<a> b", .. further];
         return assemblies.Open(path, settings);
     }

@@ -14,7 +14,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
     private const string Project =
         """
         <Project Sdk="Microsoft.NET.Sdk">
-          <PropertyGroup><OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+          <PropertyGroup><OutputType>Exe</OutputType><TargetFramework>net11.0</TargetFramework></PropertyGroup>
         </Project>
         """;
 
@@ -34,7 +34,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
         world.Add("a", new HostedProgram(_folder, "you"));
         Assert.Contains("a | hello you in 2030", await world.RunAsync(1, Cancellation), StringComparison.Ordinal);
 
-        string output = Path.Join(_folder, "bin", "Release", "net10.0");
+        string output = Path.Join(_folder, "bin", "Release", "net11.0");
         File.Copy(Path.Join(output, "Greeter"), Path.Join(output, "renamed"));
         string[] forms = [output, Path.Join(output, "Greeter"), Path.Join(output, "renamed"), Path.Join(output, "Greeter.dll")];
         Assert.All(forms, form => Assert.Equal(Path.Join(output, "Greeter.dll"), AssemblyOf(form)));

@@ -40,7 +40,7 @@ public sealed class ReusedResultTests(PatchingFixture fixture) : IDisposable
         Write("Stock.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <EnableDefaultItems>false</EnableDefaultItems>
                 <RunAnalyzers>false</RunAnalyzers>

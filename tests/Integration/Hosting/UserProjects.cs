@@ -28,7 +28,7 @@ internal sealed class UserProjects
         }
 
         await build;
-        return Path.Join(project, "bin/Release/net10.0", $"{Path.GetFileName(folder)}.dll");
+        return Path.Join(project, "bin/Release/net11.0", $"{Path.GetFileName(folder)}.dll");
     }
 
     /// <summary>Builds a project once for all tests. Returns the start of a command that tests this build.</summary>

@@ -18,8 +18,8 @@ internal sealed class MockedClone : IDisposable
             --version) [ -f global.json ] && grep '^10' "$0.sdk" ;;
             build)
                 cat > /dev/null
-                mkdir -p soak/bin/Release/net10.0
-                cp soak/Program.cs soak/bin/Release/net10.0/simgraph.dll
+                mkdir -p soak/bin/Release/net11.0
+                cp soak/Program.cs soak/bin/Release/net11.0/simgraph.dll
                 echo compiled
                 eval "$DURING_BUILD" ;;
             *) exec sh "$@" ;;

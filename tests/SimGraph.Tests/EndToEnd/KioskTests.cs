@@ -12,7 +12,7 @@ namespace SimGraph.Tests.EndToEnd;
 public sealed class KioskTests(ToolFolder tool) : IClassFixture<ToolFolder>
 {
     private static readonly string Kiosk = RepositoryFiles.Find(
-        "tests", "Programs", "Kiosk", "bin", new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "net10.0", "Kiosk.dll");
+        "tests", "Programs", "Kiosk", "bin", new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "net11.0", "Kiosk.dll");
 
     [Fact]
     public async Task Faults_reveal_a_lost_update_behind_a_passing_test()

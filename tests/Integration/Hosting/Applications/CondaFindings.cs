@@ -22,7 +22,7 @@ internal static class CondaFindings
         await InstallAsync(tool, "pgvector", "postgresql=16.14", "pgvector=0.7.4");
         await InstallAsync(tool, "valkey", "valkey-server=9.1.0");
 
-        string[] tests = ["test", "bin/Debug/net10.0/Conda.Tests.dll", "--seeds", "1", "--time", "1h", "--artifacts", tool.Artifacts];
+        string[] tests = ["test", "bin/Debug/net11.0/Conda.Tests.dll", "--seeds", "1", "--time", "1h", "--artifacts", tool.Artifacts];
         (await tool.RunAsync(2, tests)).Shows(@"^6 tests, .*: 1 error, 0 warnings\.$");
         string recording = Assert.Single(Directory.GetFiles(tool.Artifacts, "*.simgraph"));
         await tool.AssertReplaysAsync(6, recording);

@@ -26,10 +26,10 @@ public sealed class TestedBuildTests : IDisposable
         Assert.Equal(build.Id, new TestedBuild([copy]).Id);
         Assert.NotEqual(build.Id, new TestedBuild([program], "BUG=1").Id);
 
-        Write("a/runtimes/unix/lib/net10.0/Dependency.dll", "one");
+        Write("a/runtimes/unix/lib/net11.0/Dependency.dll", "one");
         build.RequireUnchanged();
 
-        Write("a/runtimes/unix/lib/net10.0/Dependency.dll", "another");
+        Write("a/runtimes/unix/lib/net11.0/Dependency.dll", "another");
         Assert.NotEqual(build.Id, new TestedBuild([program]).Id);
         Assert.Throws<BuildChangedException>(build.RequireUnchanged);
     }
@@ -128,7 +128,7 @@ public sealed class TestedBuildTests : IDisposable
 
     private string Create(string name)
     {
-        Write($"{name}/runtimes/unix/lib/net10.0/Dependency.dll", "one");
+        Write($"{name}/runtimes/unix/lib/net11.0/Dependency.dll", "one");
         return Write($"{name}/Program.dll", "program");
     }
 

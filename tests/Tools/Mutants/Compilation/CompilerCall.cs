@@ -24,7 +24,7 @@ internal sealed record CompilerCall(string ProjectFolder, string Compiler, IRead
         var calls = new SortedDictionary<string, CompilerCall>(StringComparer.Ordinal);
         foreach (string folder in projectFolders)
         {
-            string file = Path.Combine(folder, "obj", "Release", "net10.0", "compiler.call");
+            string file = Path.Combine(folder, "obj", "Release", "net11.0", "compiler.call");
             if (File.Exists(file))
             {
                 string[] lines = File.ReadAllLines(file);

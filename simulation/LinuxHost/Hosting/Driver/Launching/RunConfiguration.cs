@@ -75,7 +75,7 @@ internal static class RunConfiguration
             {
                 // A private runtime contains only one version.
                 ["rollForward"] = "Major",
-                ["framework"] = new JsonObject { ["name"] = "Microsoft.NETCore.App", ["version"] = "10.0.0" },
+                ["framework"] = new JsonObject { ["name"] = "Microsoft.NETCore.App", ["version"] = "11.0.0" },
                 ["configProperties"] = new JsonObject(properties),
             },
         };

@@ -5,7 +5,7 @@ namespace SimGraph.Hosting.Model.Channel;
 /// <param name="Paths">The real files that it has read or looked for. A folder that it has listed ends with a slash.</param>
 internal sealed record RunInputs(IReadOnlyList<int> Methods, IReadOnlyList<string> Paths)
 {
-    // As in runtimes/unix/lib/net10.0/de.
+    // As in runtimes/unix/lib/net11.0/de.
     private const int FolderDepth = 5;
 
     /// <summary>The names of the source files whose lines its result shows. The parent process adds them.</summary>
