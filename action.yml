@@ -31,7 +31,7 @@ runs:
   using: composite
   steps:
     - uses: actions/setup-dotnet@v5
-      with: { dotnet-version: 10.0.x }
+      with: { dotnet-version: 11.0.x }
     - id: prepare
       run: '"$GITHUB_ACTION_PATH/.ci/action" prepare'
       shell: bash

@@ -41,7 +41,7 @@ if not errorlevel 1 goto ready
 rem This also fails if global.json accepts none of the installed SDKs.
 dotnet --version > nul
 if not %errorlevel% == 0 (
-    echo simgraph: the .NET 10 SDK is not on the PATH. Get it from https://dotnet.microsoft.com/download/dotnet/10.0
+    echo simgraph: the .NET 11 SDK is not on the PATH. Get it from https://dotnet.microsoft.com/download/dotnet/11.0
     exit /b
 )
 

@@ -1,5 +1,5 @@
 # Servers need x64, also where the host has another processor.
-FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:10.0.401-noble
+FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:11.0
 
 # The programs that the slow tests need. The image already has git.
 RUN apt-get update \

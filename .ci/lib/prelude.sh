@@ -76,7 +76,7 @@ copy_sources() {
 
 install_node_modules() {
     [ "$1/node_modules/.package-lock.json" -nt "$1/package-lock.json" ] \
-        || npm ci --prefix "$1" --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel error
+        || npm ci --prefix "$1" --engine-strict --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel error
 }
 
 # install_from_conda FOLDER PACKAGE...

@@ -13,8 +13,6 @@ install_programs() {
     command -v ps || missing+=(procps)
     compgen -G '/usr/lib/*/libseccomp.so.2' || missing+=(libseccomp2)
     command -v chromium || missing+=(chromium fonts-dejavu-core)
-    command -v node || missing+=(nodejs)
-    command -v npm || missing+=(npm)
     command -v jq || missing+=(jq)
     command -v shellcheck || missing+=(shellcheck)
     [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"

@@ -153,8 +153,8 @@ nightly_libraries() {
 
 nightly_runtimes() {
     prepare
-    step ".NET 10" .ci/platforms/runtime 10.0.12
-    step ".NET 11" .ci/platforms/runtime 11.0.0
+    step ".NET 11.0.1" .ci/platforms/runtime 11.0.1
+    step "runtime-async" .ci/checks/runtime-async
 }
 
 # Runs a command as this user, with only a loopback network. Its processes end with it.
@@ -180,16 +180,4 @@ nightly_arm64() {
     step "install .NET for arm64" .ci/platforms/arm64/install "$work/arm64"
     step "build FlakyTests" .ci/compile build -c Release tests/Programs/FlakyTests
     step "emulated arm64" offline nice .ci/platforms/arm64/check "$work/arm64"
-}
-
-# Distributions ship the SDKs 10.0.1xx, whose compiler and analyzers differ from later ones. A copy keeps the two builds apart.
-nightly_oldest-sdk() {
-    local installation=$work/sdk/lib/dotnet
-    local sdk=(env -C "$work/source" -u SharedCompilationId -u TEST_REQUIRE_PROGRAMS DOTNET_ROOT="$installation" PATH="$installation:$PATH")
-    step "install tools for the SDK" install_packages iproute2
-    step "install SDK 10.0.100" install_from_conda "$work/sdk" dotnet-sdk=10.0.100 dotnet-aspnetcore=10.0.0
-    copy_sources . "$work/source"
-    step "restore with SDK 10.0.100" "${sdk[@]}" .ci/compile restore --disable-build-servers
-    step "build with SDK 10.0.100" offline "${sdk[@]}" .ci/compile build -c Release --no-restore
-    step "tests with SDK 10.0.100" "${sdk[@]}" dotnet test -c Release
 }

@@ -12,6 +12,8 @@ jobs:
         with: { fetch-depth: 0, persist-credentials: false }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
+      - uses: actions/setup-node@v6
+        with: { node-version: 26 }
       - run: .ci/release "$GITHUB_REF_NAME" "$RUNNER_TEMP/release"
       - name: Allow user namespaces, which a test of clocks needs
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0

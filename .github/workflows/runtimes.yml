@@ -7,12 +7,9 @@ jobs:
   hosting:
     runs-on: ubuntu-latest
     timeout-minutes: 20
-    strategy:
-      fail-fast: false
-      matrix: { major: [10, 11] }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
       - run: .ci/compile build -c Release
-      - run: .ci/platforms/runtime ${{ matrix.major }}
+      - run: .ci/platforms/runtime 11

@@ -28,6 +28,8 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
+      - uses: actions/setup-node@v6
+        with: { node-version: 26 }
       - name: Allow user namespaces, which a test of clocks needs
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
         if: matrix.part == 'slow-tests'
@@ -48,8 +50,10 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
+      - uses: actions/setup-node@v6
+        with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v2
-        if: contains(fromJSON('["servers", "images", "conda", "oldest-sdk", "wine", "workflows"]'), matrix.part)
+        if: contains(fromJSON('["servers", "images", "conda", "wine", "workflows"]'), matrix.part)
         with: { micromamba-version: 2.9.0-0 }
       - run: .ci/run --long ${{ matrix.part }}
       - uses: actions/upload-artifact@v6

@@ -1,4 +1,4 @@
-// A project for .NET 10 may use the packages of .NET 11, such as Microsoft.Extensions.Hosting. They replace assemblies of the framework and
+// A project may use the packages of a later .NET, such as Microsoft.Extensions.Hosting. They replace assemblies of the framework and
 // of this program, which only the start of a process can arrange, with a deps.json that lists them.
 
 using System.Reflection;

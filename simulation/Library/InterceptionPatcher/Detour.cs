@@ -56,7 +56,7 @@ internal sealed record Detour(MethodDefinition Method, int Index, CustomAttribut
     public bool IsRequiredBy(ModuleDefinition core)
     {
         bool isWindows = core.ModuleReferences.Any(static library => library.Name == "kernel32.dll");
-        return Where is null || Where == (isWindows ? "Windows" : "Unix") || Where == (core.Assembly.Name.Version.Major > 10 ? "11" : "10");
+        return Where is null || Where == (isWindows ? "Windows" : "Unix");
     }
 
     public bool Fits(MethodDefinition target) =>

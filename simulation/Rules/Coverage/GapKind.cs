@@ -17,7 +17,4 @@ internal enum GapKind
 
     /// <summary>Something is larger than one of the <see cref="CheckLimits"/>, so more time would not help.</summary>
     Limited,
-
-    /// <summary>The runtime hides the program's work from a whole check, so a pass is inconclusive.</summary>
-    Unsupported,
 }

@@ -1,5 +1,5 @@
 #:sdk Microsoft.NET.Sdk.Web
-#:package Npgsql@10.0.3
+#:package Npgsql@11.0.0
 #:property PublishAot=false
 using Npgsql;
 

@@ -1,7 +1,6 @@
 // On Unix, every flush calls the C library directly. .NET cannot open a handle to a folder, and RandomAccess.FlushToDisk does not report
-// every error: it deliberately ignores EROFS, EINVAL and ENOTSUP, and .NET 10 loses EIO, so bytes that the device dropped would count as
-// durable. Here every error except EINTR is a failure. A folder opened read-only can be flushed, which makes created, renamed and deleted
-// names durable.
+// every error: it deliberately ignores EROFS, EINVAL and ENOTSUP, so bytes that the device dropped could count as durable. Here every
+// error except EINTR is a failure. A folder opened read-only can be flushed, which makes created, renamed and deleted names durable.
 //
 // On macOS, fsync leaves the bytes in the device's cache. F_FULLFSYNC does not, but not every file system supports it.
 //

@@ -103,10 +103,9 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         HostedPlan plan = Plan("worker=worker", "me=sleep 5");
         AssertViolation(Run(plan), HostedChecks.BackgroundException, "on worker, a background service threw", "the worker fails");
 
-        // The host of .NET 11 throws the exception again when it stops.
-        (string name, string text) = Environment.Version.Major >= 11 ? ("unhandled.FormatException", "the program of worker failed")
-            : (HostedChecks.ServerExit, "the server on worker ended with exit code 0");
-        AssertViolation(Run(plan with { IgnoredChecks = [HostedChecks.BackgroundException] }), name, text, "the worker fails");
+        // The host throws the exception again when it stops.
+        HostedPlan tolerant = plan with { IgnoredChecks = [HostedChecks.BackgroundException] };
+        AssertViolation(Run(tolerant), "unhandled.FormatException", "the program of worker failed", "the worker fails");
     }
 
     [Fact]

@@ -35,7 +35,7 @@ public sealed class MissingHookTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public async Task Host_names_the_gap_of_a_library_that_its_program_uses()
     {
-        const string Gap = "because Microsoft.Data.Sqlite 10.0.11 lacks SqliteConnectionFactory";
+        const string Gap = "because Microsoft.Data.Sqlite 11.0.1 lacks SqliteConnectionFactory";
         string clients = Copy(BuiltPrograms.Of("tests/Programs/DatabaseClients", "SimGraph.DatabaseClients"));
         string[] command =
         [

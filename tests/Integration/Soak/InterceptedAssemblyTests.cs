@@ -22,17 +22,4 @@ public sealed class InterceptedAssemblyTests
         Assert.True(exitCode == 0, output + error);
         Assert.DoesNotContain("new process", output, StringComparison.Ordinal);
     }
-
-    [Fact]
-    public async Task A_runtime_that_hides_tasks_does_not_pass()
-    {
-        Assert.SkipUnless(Environment.Version.Major == 10, "Later versions of .NET reveal these tasks.");
-        ProcessStartInfo start = TestProcess.Dotnet(Tests, "-noColor", "-method", "*.Code_that_polls_the_clock_ends");
-        start.Environment["DOTNET_RuntimeAsync"] = "1";
-
-        (int exitCode, string output, _) = await TestProcess.RunAsync(start);
-
-        Assert.NotEqual(0, exitCode);
-        Assert.Contains("runtime-async", output, StringComparison.Ordinal);
-    }
 }

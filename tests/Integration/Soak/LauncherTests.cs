@@ -30,7 +30,7 @@ public sealed class LauncherTests : IAsyncLifetime
     [InlineData(1, "echo >> global.json")]
     [InlineData(1, "rm -r soak/bin")]
     [InlineData(1, "echo 'echo foreign' > soak/bin/Release/net11.0/simgraph.dll")]
-    [InlineData(1, "echo 10.0.200 > ../programs/dotnet.sdk")]
+    [InlineData(1, "echo 11.0.200 > ../programs/dotnet.sdk")]
     public async Task Only_a_change_of_the_inputs_or_the_output_causes_a_build(int builds, string change)
     {
         await AssertRunAsync("./simgraph", "one\n", builds: 1);

@@ -39,7 +39,7 @@ internal sealed class MockedClone : IDisposable
         Assert.Equal((0, "", ""), await RunAsync("""
             mkdir system simulation properties soak tests ../programs
             cp launcher simgraph; cp mock ../programs/dotnet; chmod +x simgraph ../programs/dotnet
-            echo 10.0.100 > ../programs/dotnet.sdk
+            echo 11.0.100 > ../programs/dotnet.sdk
             touch global.json Directory.Build.props tests/Directory.Build.props system/Log.cs
             echo 'echo one' > soak/Program.cs
             """));

@@ -1,4 +1,4 @@
-// Each line of output differs on .NET 10. The file expected.txt is the output on the real .NET 8.
+// Each line of output differs on .NET 11. The file expected.txt is the output on the real .NET 8.
 
 using System.Text.Json;
 using Microsoft.AspNetCore.TestHost;

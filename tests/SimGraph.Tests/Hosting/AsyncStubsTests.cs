@@ -17,8 +17,8 @@ using TypeAttributes = Mono.Cecil.TypeAttributes;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>
-/// .NET 10 refuses the flag of runtime-async, so these tests set it on ordinary methods, and remove it before they load the code.
-/// <c>.ci/platforms/runtime</c> runs the real thing.
+/// These tests set the flag of runtime-async on ordinary methods, and remove it before they load the code.
+/// <c>.ci/checks/runtime-async</c> runs compiled programs.
 /// </summary>
 public sealed class AsyncStubsTests : IDisposable
 {
@@ -96,24 +96,6 @@ public sealed class AsyncStubsTests : IDisposable
         Assert.Equal([Code.Ldarg_0, Code.Ldarg_1, Code.Call, Code.Dup, Code.Pop, Code.Ret], CodesOf(method));
 
         static IEnumerable<Code> CodesOf(MethodDefinition one) => one.Body.Instructions.Select(static next => next.OpCode.Code);
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void On_a_runtime_with_only_the_preview_an_assembly_with_the_flag_is_named_and_cannot_pass(bool hasFlag)
-    {
-        MethodDefinition method = AddMethod(isStruct: false, isGeneric: false, "StopAsync");
-        method.ImplAttributes = hasFlag ? method.ImplAttributes : 0;
-        string program = Path.Join(_folder, "Workers.dll");
-        _module.Write(program);
-        File.WriteAllText(Path.ChangeExtension(program, ".pdb"), "marks the user's own code");
-
-        CoverageGap[] gaps = RuntimeAsyncCode.GapsOfPreview([program]);
-
-        Assert.Equal(hasFlag ? "Workers is compiled with runtime-async" : null, gaps.SingleOrDefault()?.Reason.Split(',')[0]);
-        IReadOnlyDictionary<string, long> counters = RunGaps.Add(new Dictionary<string, long>(), gaps);
-        Assert.Equal(hasFlag, Premises.ShortcomingOf(RunGaps.PremisesOf(counters)) is not null);
     }
 
     public void Dispose()

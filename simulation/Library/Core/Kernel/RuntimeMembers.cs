@@ -29,11 +29,9 @@ internal static class RuntimeMembers
     /// <exception cref="MissingMemberException">The type lacks the property.</exception>
     public static PropertyInfo Property(Type type, string name) => type.GetProperty(name, Any) ?? throw Gap($"{type}.{name}");
 
-    /// <summary>Returns a method without overloads. It may have different names in different versions of .NET.</summary>
-    /// <exception cref="MissingMemberException">The type has no method of these names.</exception>
-    public static MethodInfo Method(Type type, params string[] names) =>
-        names.Select(name => type.GetMethod(name, Any)).FirstOrDefault(static found => found is not null)
-        ?? throw Gap($"{type}.{names[0]}");
+    /// <summary>Returns a method without overloads.</summary>
+    /// <exception cref="MissingMemberException">The type lacks the method.</exception>
+    public static MethodInfo Method(Type type, string name) => type.GetMethod(name, Any) ?? throw Gap($"{type}.{name}");
 
     /// <summary>Reads a field that only some kinds of objects have; null for the others.</summary>
     public static object? Read(object? owner, string field) => FindField(owner?.GetType(), field)?.GetValue(owner);

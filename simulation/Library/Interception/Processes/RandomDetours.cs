@@ -35,7 +35,7 @@ internal static class RandomDetours
         // The collector would take a reference to the header for one into the previous object.
         fixed (byte* fields = &Unsafe.As<StrongBox<byte>>(subject).Value)
         {
-            // The continuations of .NET 11 have a method table, but no Type.
+            // The continuations of runtime-async have a method table, but no Type.
             ulong hash = subject is Type or System.Reflection.Assembly ? StableHash.Of(InterceptedRun.Really(subject.ToString)!)
                 : Run.Part<HashCodes>().Next(methodTable: ((nint*)fields)[-1]);
             int* header = (int*)(fields - IntPtr.Size) - 1;

@@ -27,20 +27,7 @@ internal static class LockDetours
         }
     }
 
-    // Since .NET 11, a contended monitor is a Lock.
-    [Detour(MonitorType, "Enter_Slowpath", Where = "10")]
-    private static bool Enter(object gate) => TryEnter(gate, Timeout.Infinite, out _);
-
-    [Detour(MonitorType, "TryEnter_Slowpath", Where = "10")]
-    private static bool TryEnter(object gate, int milliseconds, out bool result)
-    {
-        bool? isTaken = milliseconds is 0 or < Timeout.Infinite ? null
-            : Take(milliseconds, () => Monitor.TryEnter(gate), () => Monitor.IsEntered(gate), () => Monitor.Exit(gate));
-        result = isTaken is true;
-        return isTaken is not null;
-    }
-
-    // Only .NET can create its result, which identifies the thread.
+    // A contended monitor is also a Lock. Only .NET can create the result, which identifies the thread.
     [Detour("System.Threading.Lock", "TryEnterSlow")]
     private static bool EnterLock(Lock gate, int milliseconds, ValueType thread, out ValueType? result)
     {

@@ -49,7 +49,7 @@ internal static class TimeDetours
         : ReferenceEquals(zone, GetLocalZone()) ? DateTimeKind.Local : DateTimeKind.Unspecified;
 
     // .NET would keep the offset for the whole real process.
-    [Replaces(Zones, "GetLocalDateTimeNowTicks", Where = "11")]
+    [Replaces(Zones, "GetLocalDateTimeNowTicks")]
     private static long GetLocalTicks(object cache, DateTime utc, out bool isAmbiguous)
     {
         isAmbiguous = GetLocalZone().IsAmbiguousTime(utc) && GetLocalZone().IsDaylightSavingTime(utc);

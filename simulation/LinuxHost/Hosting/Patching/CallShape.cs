@@ -16,7 +16,7 @@ internal static class CallShape
     public static string? Difference(MethodDefinition call, MethodDefinition handler)
     {
         string[] callShapes = Shapes(call, call.Parameters.Count);
-        string[] handlerShapes = Shapes(handler, handler.Parameters.Count - 1, RuntimeProfile.Of(call.Module).AbsentFields);
+        string[] handlerShapes = Shapes(handler, handler.Parameters.Count - 1);
 
         return callShapes.Length == handlerShapes.Length && callShapes.Zip(handlerShapes).All(pair => Fits(pair.First, pair.Second)) ? null
             : $"{call.PInvokeInfo.EntryPoint} of {call.Module.Name} has ({string.Join(", ", callShapes)}), "
@@ -28,16 +28,16 @@ internal static class CallShape
         => argument == handled || (handled == Pointer && argument.StartsWith(Pointer, StringComparison.Ordinal));
 
     /// <summary>The return type comes first.</summary>
-    private static string[] Shapes(MethodDefinition method, int parameters, params string[] absentFields)
+    private static string[] Shapes(MethodDefinition method, int parameters)
     {
         IEnumerable<TypeReference> arguments = method.Parameters.Take(parameters).Select(parameter => parameter.ParameterType);
-        return [.. arguments.Prepend(method.ReturnType).Select(type => OfArgument(type, absentFields))];
+        return [.. arguments.Prepend(method.ReturnType).Select(OfArgument)];
     }
 
-    private static string OfArgument(TypeReference type, string[] absentFields)
+    private static string OfArgument(TypeReference type)
         => type is PointerType pointer
             && pointer.ElementType.Resolve() is { IsValueType: true, IsPrimitive: false, IsEnum: false, HasFields: true } structure
-            ? $"{Pointer} to {{{Fields(structure, absentFields)}}}"
+            ? $"{Pointer} to {{{Fields(structure)}}}"
             : OfField(type);
 
     private static string OfField(TypeReference type)
@@ -65,6 +65,6 @@ internal static class CallShape
         };
     }
 
-    private static string Fields(TypeDefinition structure, params string[] absent) => string.Join(
-        " ", structure.Fields.Where(field => !field.IsStatic && !absent.Contains(field.Name)).Select(field => OfField(field.FieldType)));
+    private static string Fields(TypeDefinition structure) =>
+        string.Join(" ", structure.Fields.Where(field => !field.IsStatic).Select(field => OfField(field.FieldType)));
 }

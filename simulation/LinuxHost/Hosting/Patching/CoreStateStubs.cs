@@ -34,7 +34,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     /// <summary>An unassigned bit, which marks a method to which rewriting has added NoInlining.</summary>
     public const MethodImplAttributes WasInlinable = (MethodImplAttributes)0x8000;
 
-    public const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)RuntimeAsyncCode.Flag;
+    public const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)System.Reflection.MethodImplAttributes.Async;
 
     /// <summary>An unassigned bit, which hides <see cref="RuntimeAsync"/> from reflection and from stack traces.</summary>
     public const MethodImplAttributes PosesAsStateMachine = (MethodImplAttributes)0x4000;
@@ -152,15 +152,13 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     private void PatchLocks()
     {
         const string Monitor = "System.Threading.Monitor";
-        foreach ((string type, string name) in RuntimeProfile.Of(core).RealSpins)
-        {
-            Instruction spin = CallOf(Find(type, name), "SpinWait");
-            (spin.OpCode, spin.Operand) = (OpCodes.Pop, null);
-        }
 
+        // The spin after a collision with a real thread must not cost virtual time.
+        Instruction spin = CallOf(Find("System.Threading.Backoff", "Exponential"), "SpinWait");
+        (spin.OpCode, spin.Operand) = (OpCodes.Pop, null);
         foreach (MethodDefinition method in core.GetType(Monitor).Methods
             .Where(static method => method is { HasBody: true, IsPublic: true, Parameters: [{ ParameterType.Name: "Object" }, ..] })
-            .Concat(RuntimeProfile.Of(core).MonitorHelpers.Select(name => Find(Monitor, name))))
+            .Concat([Find(Monitor, "SynchronizedMethodEnter"), Find(Monitor, "SynchronizedMethodExit")]))
         {
             InsertFirst(method, first =>
             [
@@ -171,31 +169,24 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
 
     private void PatchMutexes()
     {
-        const string Mutex = "System.Threading.Mutex";
         Instruction[] creating = [Instruction.Create(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Ldarg_2), .. This()];
         Instruction[] opening = [.. This(), Instruction.Create(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Ldc_I4_M1)];
-        if (RuntimeProfile.Of(core).HasManagedMutexes)
-        {
-            // The simulator sets the error 0 for a new mutex, and 2 for a missing one, which becomes OpenExistingResult.NameNotFound (1).
-            const string Waits = "System.Threading.WaitSubsystem";
-            MethodDefinition error = Find("System.Runtime.InteropServices.Marshal", "GetLastPInvokeError");
-            MethodDefinition open = Find(Waits, "OpenNamedMutex", "String", "Boolean", "SafeWaitHandle&");
-            TypeReference type = open.Parameters[2].ParameterType.GetElementType();
-            var handle = new VariableDefinition(type);
-            open.Body.Variables.Add(handle);
-            Answer(
-                Find(Waits, "CreateNamedMutex", "Boolean", "String", "Boolean", "Boolean&"), OpenMutex, creating, numbers: 2,
-                (type, [.. Code(OpCodes.Ldarg_3), .. Call(error), .. Code(OpCodes.Ldc_I4_0, OpCodes.Ceq, OpCodes.Stind_I1)]));
-            Answer(open, OpenMutex, opening, numbers: 2, (type,
-            [
-                Instruction.Create(OpCodes.Stloc, handle), .. Code(OpCodes.Ldarg_2), Instruction.Create(OpCodes.Ldloc, handle),
-                .. Code(OpCodes.Stind_Ref), .. Call(error), .. Code(OpCodes.Ldc_I4_2, OpCodes.Ceq),
-            ]));
-            return;
-        }
 
-        Answer(Find(Mutex, "CreateMutex", "Boolean", "String", "Boolean", "Byte*", "UInt32"), OpenMutex, creating, numbers: 2);
-        Answer(Find(Mutex, "OpenMutex", "String", "Boolean", "Byte*", "UInt32"), OpenMutex, opening, numbers: 2);
+        // The simulator sets the error 0 for a new mutex, and 2 for a missing one, which becomes OpenExistingResult.NameNotFound (1).
+        const string Waits = "System.Threading.WaitSubsystem";
+        MethodDefinition error = Find("System.Runtime.InteropServices.Marshal", "GetLastPInvokeError");
+        MethodDefinition open = Find(Waits, "OpenNamedMutex", "String", "Boolean", "SafeWaitHandle&");
+        TypeReference type = open.Parameters[2].ParameterType.GetElementType();
+        var handle = new VariableDefinition(type);
+        open.Body.Variables.Add(handle);
+        Answer(
+            Find(Waits, "CreateNamedMutex", "Boolean", "String", "Boolean", "Boolean&"), OpenMutex, creating, numbers: 2,
+            (type, [.. Code(OpCodes.Ldarg_3), .. Call(error), .. Code(OpCodes.Ldc_I4_0, OpCodes.Ceq, OpCodes.Stind_I1)]));
+        Answer(open, OpenMutex, opening, numbers: 2, (type,
+        [
+            Instruction.Create(OpCodes.Stloc, handle), .. Code(OpCodes.Ldarg_2), Instruction.Create(OpCodes.Ldloc, handle),
+            .. Code(OpCodes.Stind_Ref), .. Call(error), .. Code(OpCodes.Ldc_I4_2, OpCodes.Ceq),
+        ]));
     }
 
     // Reflection and generated code reach static fields without the checks that StaticsRewriter inserts.

@@ -1,5 +1,5 @@
-// The patches fit only the core library of .NET 10 and later. But ASP.NET Core and Microsoft.Extensions, where most behavior changes
-// between versions, use only its public members. So a program for .NET 8 or 9 loads its own version of them.
+// The patches fit only the core library of .NET 11 and later. But ASP.NET Core and Microsoft.Extensions, where most behavior changes
+// between versions, use only its public members. So a program for .NET 8, 9 or 10 loads its own version of them.
 
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Cache;
@@ -8,7 +8,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Copies of the shared frameworks of .NET 8 and 9, as far as they work on the private runtime.</summary>
+/// <summary>Copies of the shared frameworks of .NET 8 to 10, as far as they work on the private runtime.</summary>
 /// <param name="runtime">The folder of the private runtime.</param>
 internal sealed class EarlierFrameworks(string runtime)
 {
@@ -68,7 +68,7 @@ internal sealed class EarlierFrameworks(string runtime)
     {
         // ASP.NET Core 6 needs preview types of System.Net.Quic that no longer exist.
         int major = RuntimeProperties.MajorOf(program);
-        if (major is not (8 or 9))
+        if (major is not (>= 8 and <= 10))
         {
             return [];
         }

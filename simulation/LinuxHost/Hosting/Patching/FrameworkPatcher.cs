@@ -9,6 +9,9 @@ internal static class FrameworkPatcher
     private const string CoreFile = "System.Private.CoreLib.dll";
     private const string Marker = "Native_";
 
+    /// <summary>These would use a simulated descriptor as a real one.</summary>
+    private static readonly string[] SocketCallsOfOpenSsl = ["BioNewSocketReplay", "SslSetFd"];
+
     /// <summary>Applies all patches, or none if any of them does not fit. Returns the paths of the changed files.</summary>
     public static IReadOnlyList<string> Patch(string folder, HandlerList handlers, CancellationToken cancellation)
     {
@@ -18,15 +21,13 @@ internal static class FrameworkPatcher
         var process = new ProcessStubs(core, hook);
         IEnumerable<object> missing = [.. PrivateMembers.MissingIn(core), .. new ThreadingStubs(core, hook).Apply()];
         missing = [.. missing, .. new CoreStateStubs(core, hook).Apply(), .. process.Apply()];
-        var profile = RuntimeProfile.Of(core);
-        ModuleDefinition concurrent = profile.HasConcurrentDictionaryInCore ? core : framework.Read(HashSeedStubs.ConcurrentFile);
-        missing = [.. missing, .. new HashSeedStubs(core).Apply(concurrent)];
+        missing = [.. missing, .. new HashSeedStubs(core).Apply()];
         ModuleDefinition activities = framework.Read(ActivityStubs.File);
         missing = [.. missing, .. new ActivityStubs(activities, hook).Apply()];
         List<string> problems = [.. missing.Select(static member => $"{member} is missing in this version")];
         var stubs = new SystemCallStubs(hook);
-        var unused = handlers.Names.Except(profile.AbsentCalls).ToHashSet();
-        Dictionary<string, ModuleDefinition> changed = new() { [concurrent.Name] = concurrent, [ActivityStubs.File] = activities };
+        var unused = handlers.Names.ToHashSet();
+        Dictionary<string, ModuleDefinition> changed = new() { [ActivityStubs.File] = activities };
         OrderPoints.PatchFramework(changed[OrderPoints.PrecompiledFile] = framework.Read(OrderPoints.PrecompiledFile), hook);
         foreach (string file in framework.Assemblies)
         {
@@ -72,7 +73,6 @@ internal static class FrameworkPatcher
         List<string> problems)
     {
         MethodDefinition[] calls = [.. module.GetTypes().SelectMany(type => type.Methods).Where(IsNativeCall)];
-        var profile = RuntimeProfile.Of(module);
         bool patched = false;
         foreach (MethodDefinition call in calls)
         {
@@ -92,7 +92,7 @@ internal static class FrameworkPatcher
                 patched = true;
             }
             else if (entryPoint.StartsWith($"System{Marker}", StringComparison.Ordinal)
-                ? !HarmlessCalls.Contains(name) && !profile.HarmlessCalls.Contains(name) : profile.RefusedCalls.Contains(name))
+                ? !HarmlessCalls.Contains(name) : SocketCallsOfOpenSsl.Contains(name))
             {
                 stubs.AskRefuse(call);
                 patched = true;

@@ -20,11 +20,15 @@ internal static class HarmlessCalls
 
         // The environment and the system.
         "GetDefaultSearchOrderPseudoHandle", "GetOSArchitecture", "GetProcessPath", "GetUnixRelease",
-        "GetUnixVersion", "SysConf", "GetGroupList", "GetGroups", "GetPriority", "GetPwNamR", "GetRLimit", "RealPath",
+        "GetUnixVersion", "SysConf", "GetGroupList", "GetGroups", "GetPriority", "GetPwNamR", "GetRLimit", "RealPath", "GetSid",
+
+        // Native libraries.
+        "FreeLibrary", "GetLoadLibraryError", "GetProcAddress", "LoadLibrary",
 
         // The runtime's own threads and messages.
         "GetCpuUtilization", "Log", "LogError", "LowLevelMonitor_Acquire", "LowLevelMonitor_Create", "LowLevelMonitor_Destroy",
         "LowLevelMonitor_Release", "LowLevelMonitor_Signal_Release", "LowLevelMonitor_TimedWait", "LowLevelMonitor_Wait",
+        "LowLevelFutex_WaitOnAddress", "LowLevelFutex_WaitOnAddressTimeout", "LowLevelFutex_WakeByAddressSingle",
         "SchedGetAffinity", "SchedGetCpu",
 
         // The console calls this after an unhandled exception. The process of a run has no terminal to restore.
@@ -33,7 +37,8 @@ internal static class HarmlessCalls
         // Constants and structures: socket addresses, buffers and platform capabilities.
         "CanGetHiddenFlag", "CreateSocketEventBuffer", "FcntlCanGetSetPipeSz", "FreeSocketEventBuffer", "GetAddressFamily",
         "GetControlMessageBufferSize", "GetDomainSocketSizes", "GetIPv4Address", "GetIPv6Address", "GetMaximumAddressSize",
-        "GetPlatformSignalNumber", "GetPort",
+        "GetPlatformSignalNumber", "GetPlatformSIGSTOP", "GetPort", "IsAtomicNonInheritablePipeCreationSupported",
+        "LowLevelCrossProcessMutex_Size",
         "GetSocketAddressSizes", "LChflagsCanSetHiddenFlag", "MapTcpState", "PlatformSupportsDualModeIPv4PacketInfo", "SetAddressFamily",
         "SetIPv4Address", "SetIPv6Address", "SetPort", "TryGetIPPacketInformation",
     ]);

@@ -19,13 +19,12 @@ internal sealed class HashSeedStubs(ModuleDefinition core)
 {
     public const string FullName = $"System.{Name}";
     public const string Current = "Current";
-    public const string ConcurrentFile = "System.Collections.Concurrent.dll";
     private const string Name = "SimulatorHashSeed";
 
     private readonly MethodDefinition _current = AddCurrent(core);
 
     /// <summary>Returns the first member that this version of the framework lacks, if any.</summary>
-    public IReadOnlyList<string> Apply(ModuleDefinition concurrent)
+    public IReadOnlyList<string> Apply()
     {
         try
         {
@@ -34,7 +33,7 @@ internal sealed class HashSeedStubs(ModuleDefinition core)
             PatchTable(TypeOf(core, "System.Collections.Generic.Dictionary`2"), copies: "AddRange");
             PatchTable(TypeOf(core, "System.Collections.Generic.HashSet`1"), copies: "ConstructFrom");
             PatchTable(TypeOf(core, "System.Collections.Hashtable"));
-            PatchTable(TypeOf(concurrent, "System.Collections.Concurrent.ConcurrentDictionary`2"));
+            PatchTable(TypeOf(core, "System.Collections.Concurrent.ConcurrentDictionary`2"));
             return [];
         }
         catch (MissingMemberException missing)

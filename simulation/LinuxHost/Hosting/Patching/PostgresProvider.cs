@@ -15,6 +15,7 @@ internal sealed class PostgresProvider(string program, string cache)
     // Each release needs at least that patch of EF Core. The first one that fits is used.
     private static readonly Release[] Releases =
     [
+        new(new(11, 0, 0), "11.0.0", "11.0.0", "net11.0") { DriverFramework = "net10.0" },
         new(new(10, 0, 4), "10.0.3", "10.0.3", "net10.0"),
         new(new(10, 0, 0), "10.0.0", "10.0.3", "net10.0"),
         new(new(9, 0, 1), "9.0.4", "9.0.5", "net8.0"),
@@ -79,7 +80,7 @@ internal sealed class PostgresProvider(string program, string cache)
     private Package[] Needed()
     {
         Package[] all = ReleaseFor(VersionOf(SqlServerHooks.Provider)) is not { } release ? []
-            : [new(Provider, release.ProviderVersion, release.Framework), new(Driver, release.DriverVersion, release.Framework)];
+            : [new(Provider, release.ProviderVersion, release.Framework), new(Driver, release.DriverVersion, release.DriverFramework)];
         return Array.FindAll(all, package => !File.Exists(OwnPathOf(package.Name)));
     }
 
@@ -88,7 +89,10 @@ internal sealed class PostgresProvider(string program, string cache)
 
     private string OwnPathOf(string assembly) => Path.Join(Path.GetDirectoryName(program), $"{assembly}.dll");
 
-    private sealed record Release(Version Core, string ProviderVersion, string DriverVersion, string Framework);
+    private sealed record Release(Version Core, string ProviderVersion, string DriverVersion, string Framework)
+    {
+        public string DriverFramework { get; init; } = Framework;
+    }
 
     private sealed record Package(string Name, string Version, string Framework)
     {

@@ -11,17 +11,27 @@ internal static class PrivateMembers
     private static readonly (string Type, string[] Members)[] Needed =
     [
         ("System.AppContext", ["OnProcessExit", "OnUnhandledException"]),
+        ("System.Diagnostics.StackFrame", ["GetMethodFromNativeIP"]),
         ("System.GC", ["GetNextFinalizeableObject"]),
         ("System.Marvin", [".cctor"]),
         ("System.Reflection.Emit.RuntimeAssemblyBuilder", ["InternalAssembly"]),
+        ("System.Runtime.CompilerServices.AsyncDispatcherInfo", ["t_current", "NextContinuation", "CurrentTask"]),
+        ("System.Runtime.CompilerServices.AsyncHelpers", ["AddContinuationToExInternal", "t_runtimeAsyncAwaitState"]),
+        ("System.Runtime.CompilerServices.AsyncHelpers/RuntimeAsyncAwaitState", ["SentinelContinuation"]),
+        ("System.Runtime.CompilerServices.AsyncHelpers/ValueTaskSourceContinuation", ["Source"]),
+        ("System.Runtime.CompilerServices.Continuation", ["Next", "ResumeInfo"]),
+        ("System.Runtime.CompilerServices.ResumeInfo", ["DiagnosticIP"]),
+        ("System.Runtime.CompilerServices.RuntimeAsyncTaskContinuation", ["RuntimeAsyncTask", "Task"]),
+        ("System.Runtime.InteropServices.NativeLibrary", ["LoadLibraryCallbackStub"]),
         ("System.Runtime.Loader.AssemblyLoadContext", ["_id", "_resolving", "_resolvingUnmanagedDll", "_unloading", "ResolveUsingEvent"]),
         ("System.Runtime.InteropServices.PosixSignalRegistration", ["s_registrations"]),
         ("System.Runtime.InteropServices.PosixSignalRegistration/Token", ["Signal", "Handler"]),
         ("System.Threading.ExecutionContext", ["ResetThreadPoolThread"]),
+        ("System.Threading.Lock", ["_waitEventOrCondition"]),
         ("System.Threading.PortableThreadPool", ["ThreadPoolInstance", "_waitThreadsHead"]),
         ("System.Threading.Tasks.AwaitTaskContinuation", ["m_action"]),
         ("System.Threading.Tasks.ContinueWithTaskContinuation", ["m_task"]),
-        ("System.Threading.Tasks.Task", ["m_action", "m_contingentProperties", "m_continuationObject"]),
+        ("System.Threading.Tasks.Task", ["m_action", "m_contingentProperties", "m_continuationObject", "m_stateObject"]),
         ("System.Threading.Tasks.Task/ContingentProperties", ["m_exceptionsHolder"]),
         ("System.Threading.Tasks.TaskExceptionHolder", ["m_faultExceptions", "m_isHandled"]),
         ("System.Threading.Thread", ["ResetThreadPoolThread", "set_IsThreadPoolThread"]),
@@ -32,8 +42,7 @@ internal static class PrivateMembers
     ];
 
     public static IEnumerable<string> MissingIn(ModuleDefinition core) =>
-        from needed in Needed.Concat(RuntimeProfile.Of(core).PrivateMembers)
-            .Append((Type: "System.Threading.Lock", Members: [RuntimeProfile.Of(core).LockEvent]))
+        from needed in Needed
         from member in needed.Members
         where core.GetType(needed.Type) is not { } type
             || !type.Fields.Concat<MemberReference>(type.Methods).Concat(type.Properties).Any(found => found.Name == member)

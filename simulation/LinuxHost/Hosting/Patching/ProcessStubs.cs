@@ -37,7 +37,7 @@ internal sealed class ProcessStubs(ModuleDefinition core, HookType hook)
         Replace(ProcessCall.SetVariable, Find(Variables, "SetEnvironmentVariableCore", 2));
         Replace(ProcessCall.GetVariables, Find(Variables, "GetEnvironmentVariables", 0));
         Replace(ProcessCall.GetAssemblies, Find(Context, "GetLoadedAssemblies", 0));
-        Replace(ProcessCall.LoadPath, Find(Context, "InternalLoadFromPath", RuntimeProfile.Of(core).LoadFromPathParameters));
+        Replace(ProcessCall.LoadPath, Find(Context, "InternalLoadFromPath", 1));
         Replace(ProcessCall.LoadBytes, Find(Context, "InternalLoad", 2));
         Replace(ProcessCall.RaiseLoad, Find(Context, "OnAssemblyLoad", 1));
         ChooseContext(Find(Loaded, "InternalLoad", 5), Find("System.Reflection.Assembly", "GetExecutingAssembly", 1));

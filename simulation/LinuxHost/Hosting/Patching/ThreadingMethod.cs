@@ -14,6 +14,8 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
 {
     private const string NoParameters = "";
     private const string AsyncBox = "System.Runtime.CompilerServices.AsyncTaskMethodBuilder`1/AsyncStateMachineBox`1";
+    private const string AsyncTask = "System.Runtime.CompilerServices.AsyncHelpers/RuntimeAsyncTask`1";
+    private const string Header = "System.Threading.ObjectHeader";
 
     public static readonly ThreadingMethod[] All =
     [
@@ -29,6 +31,9 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.Spin, "System.Threading.Thread", "Yield", null),
         new(ThreadCall.GetState, "System.Threading.Thread", "get_ThreadState", 0),
         new(ThreadCall.Interrupt, "System.Threading.Thread", "Interrupt", 0),
+        new(ThreadCall.EnterLock, Header, "TryAcquireThinLock", 0, "Object", "Int32") { Attempt = "TryAcquireThinLock" },
+        new(ThreadCall.EnterLock, Header, "AcquireThinLock", 0, "Object") { Attempt = "TryAcquireThinLock" },
+        new(ThreadCall.ContendLock, "System.Threading.Lock", "TryEnterSlow", 0, "Int32", "Int32"),
         new(ThreadCall.WaitForPulse, "System.Threading.Monitor", "Wait", 0, "Object", "Int32"),
         new(ThreadCall.Pulse, "System.Threading.Monitor", "Pulse", 0, "Object"),
         new(ThreadCall.PulseAll, "System.Threading.Monitor", "PulseAll", 0, "Object"),
@@ -49,6 +54,8 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.ProcessorCount, "System.Environment", "get_ProcessorCount", null),
         new(ThreadCall.Resume, AsyncBox, ".ctor", 0),
         new(ThreadCall.Resume, AsyncBox, "MoveNext", 0, "Thread"),
+        new(ThreadCall.Resume, AsyncTask, ".ctor", 0),
+        new(ThreadCall.Resume, AsyncTask, "DispatchContinuations", 0),
         new(ThreadCall.Rethrow, "System.Exception", "RestoreDispatchState", 0),
         new(ThreadCall.CreateException, "System.Exception", ".ctor", 0, NoParameters),
         new(ThreadCall.FireTimer, "System.Threading.TimerQueueTimer", "Fire", 0),

@@ -23,15 +23,14 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
     /// <summary>Patches all methods. If this version of the framework lacks any, patches none and returns the missing ones.</summary>
     public IReadOnlyList<ThreadingMethod> Apply()
     {
-        ThreadingMethod[] patches = [.. ThreadingMethod.All, .. RuntimeProfile.Of(core).Threading];
-        ThreadingMethod[] all = [.. patches, ProcessorNumber, Finalizers, WaitOne, SignalAndWait];
+        ThreadingMethod[] all = [.. ThreadingMethod.All, ProcessorNumber, Finalizers, WaitOne, SignalAndWait];
         ThreadingMethod[] missing = [.. all.Where(method => method.Find(core) is null)];
         if (missing.Length > 0)
         {
             return missing;
         }
 
-        foreach (ThreadingMethod patch in patches)
+        foreach (ThreadingMethod patch in ThreadingMethod.All)
         {
             MethodDefinition method = patch.Find(core)!;
             if (patch.Call == ThreadCall.ProcessorCount)

@@ -36,11 +36,7 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
                     AllowTlsResume = false,
                 },
                 token);
-            byte[] answer = new byte[1];
-            if (await stream.ReadAsync(answer, token) != 1 || answer[0] != Ready)
-            {
-                throw new AuthenticationException("the other side ended the connection instead of accepting it");
-            }
+            await AwaitAcceptanceAsync(stream, token);
         },
         cancellationToken);
 
@@ -56,6 +52,24 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
             await stream.WriteAsync(new byte[] { Ready }, token);
         },
         cancellationToken);
+
+    private static async Task AwaitAcceptanceAsync(SslStream stream, CancellationToken cancellationToken)
+    {
+        const string Refusal = "the other side ended the connection instead of accepting it";
+        byte[] answer = new byte[1];
+        try
+        {
+            if (await stream.ReadAsync(answer, cancellationToken) != 1 || answer[0] != Ready)
+            {
+                throw new AuthenticationException(Refusal);
+            }
+        }
+        catch (IOException alert) when (alert is not NetworkException && alert.InnerException is not NetworkException)
+        {
+            // SslStream reports the server's alert as a failure to decrypt.
+            throw new AuthenticationException(Refusal, alert);
+        }
+    }
 
     private async Task<TlsConnection> RunAsync(
         IConnection connection, Func<SslStream, CancellationToken, Task> shake, CancellationToken cancellationToken)

@@ -26,7 +26,7 @@ internal sealed class SqliteLog : IMeasuredLog
     }
 
     public static LogContender Contender { get; } = new(
-        "SQLite 10.0.11, WAL, FULL", TakesManyWriters: false, Blocks: true,
+        "SQLite 11.0.1, WAL, FULL", TakesManyWriters: false, Blocks: true,
         folder => Task.FromResult<IMeasuredLog>(new SqliteLog(folder)));
 
     public Task AppendAsync(byte[] payload)

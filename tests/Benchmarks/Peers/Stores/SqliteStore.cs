@@ -34,7 +34,7 @@ internal sealed class SqliteStore : IMeasuredStore
     }
 
     public static StoreContender Contender { get; } = new(
-        "SQLite 10.0.11", TakesManyWriters: false, Blocks: true,
+        "SQLite 11.0.1", TakesManyWriters: false, Blocks: true,
         (folder, durability) => Task.FromResult<IMeasuredStore>(new SqliteStore(folder, durability)));
 
     public IEnumerable<string> Remarks => [];

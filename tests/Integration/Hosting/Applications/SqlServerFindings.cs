@@ -27,7 +27,7 @@ internal static class SqlServerFindings
     {
         InstalledPrograms.RequireServer("postgres");
         tool.EnterCopyOf("tests/Programs/SqlServer");
-        foreach (string version in (string[])["8.0.30", "9.0.23", "10.0.15"])
+        foreach (string version in (string[])["8.0.30", "9.0.23", "10.0.16", "11.0.1"])
         {
             tool.Variables["EfCore"] = version;
             (await tool.RunAsync(0, "test", "Model.Tests", "--seeds", "1", "--artifacts", tool.Artifacts)).Shows(

@@ -17,6 +17,8 @@ public sealed class ImageArchiveTests : ImageTestBase
     [Theory]
     [InlineData("saved")]
     [InlineData("gzipped")]
+    [InlineData("zstd")]
+    [InlineData("zstd layers")]
     [InlineData("oci")]
     [InlineData("both")]
     [InlineData("folder")]
@@ -26,6 +28,8 @@ public sealed class ImageArchiveTests : ImageTestBase
         {
             "saved" => _image.Saved(),
             "gzipped" => Gzip(_image.Saved()),
+            "zstd" => Zstd(_image.Saved()),
+            "zstd layers" => (_image with { Compress = Zstd }).Oci(),
             _ => _image.Oci(hasDockerManifest: format == "both"),
         });
         if (format == "folder")
@@ -142,7 +146,7 @@ public sealed class ImageArchiveTests : ImageTestBase
     {
         Assert.Matches("^has an image for linux/arm64, but", ErrorOf((_image with { Architecture = "arm64" }).Saved()));
         Assert.Matches("^has an image for linux/arm64, but", ErrorOf((_image with { Architecture = "arm64" }).Oci()));
-        Assert.Matches("^has a layer that is compressed with zstd", ErrorOf(new TestImage([0x28, 0xB5, 0x2F, 0xFD]).Saved()));
+        Assert.Matches("^has a layer that is compressed with xz", ErrorOf(new TestImage([0xFD, 0x37, 0x7A, 0x58]).Saved()));
         Assert.Matches("^is neither an OCI layout", ErrorOf(Layer("bin/sh exported")));
         Assert.Matches("^is malformed", ErrorOf((_image with { Settings = """{ "Env": 1 }""" }).Saved()));
         Assert.Matches("not a SHA-256 digest$", ErrorOf(Layer("""index.json {"manifests":[{"digest":"sha256:../x"}]}""")));
@@ -155,7 +159,7 @@ public sealed class ImageArchiveTests : ImageTestBase
         string large = new('x', ImageLimits.DocumentBytes + 1);
 
         Assert.Matches("^is larger than", Folder.ErrorOf(() => content.Verify("layer", expected: null)));
-        Assert.Matches("headers of an entry are larger", ErrorOf(new TestImage(Layer(large)).Saved()));
+        Assert.Matches("^is malformed: .*size", ErrorOf(new TestImage(Layer(large)).Saved()));
         Assert.Matches("larger than 4 MiB$", ErrorOf(Layer($"index.json {large}")));
     }
 

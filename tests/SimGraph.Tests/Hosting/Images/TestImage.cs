@@ -13,6 +13,8 @@ internal sealed record TestImage(params byte[][] Layers)
 {
     public string Name { get; init; } = "shop:1";
 
+    public Func<byte[], byte[]> Compress { get; init; } = Gzip;
+
     public string Architecture { get; init; } = "amd64";
 
     public string Settings { get; init; } = """{ "Cmd": ["serve"] }""";
@@ -47,16 +49,9 @@ internal sealed record TestImage(params byte[][] Layers)
         return bytes.ToArray();
     }
 
-    public static byte[] Gzip(byte[] content)
-    {
-        using var bytes = new MemoryStream();
-        using (var gzip = new GZipStream(bytes, CompressionLevel.Fastest))
-        {
-            gzip.Write(content);
-        }
+    public static byte[] Gzip(byte[] content) => Write(content, static bytes => new GZipStream(bytes, CompressionLevel.Fastest));
 
-        return bytes.ToArray();
-    }
+    public static byte[] Zstd(byte[] content) => Write(content, static bytes => new ZstandardStream(bytes, CompressionLevel.Fastest));
 
     /// <summary>The format of Docker before version 25. Each layer is reached through a link, as repeated layers are.</summary>
     public byte[] Saved()
@@ -81,7 +76,7 @@ internal sealed record TestImage(params byte[][] Layers)
         object For(string os, string architecture, string digest) => new { digest, platform = new { os, architecture } };
 
         string own = Add(Json(
-            new { config = new { digest = Add(Configuration) }, layers = Layers.Select(layer => new { digest = Add(Gzip(layer)) }) }));
+            new { config = new { digest = Add(Configuration) }, layers = Layers.Select(layer => new { digest = Add(Compress(layer)) }) }));
         object[] manifests =
         [
             For("unknown", "unknown", Add([1])), For("linux", "amd64", DigestOf([2])), For("linux", "arm64", Add([3])),
@@ -91,7 +86,7 @@ internal sealed record TestImage(params byte[][] Layers)
         files["index.json"] = Json(new { manifests = new[] { new { digest = Add(Json(new { manifests })), annotations } } });
         if (hasDockerManifest)
         {
-            files["manifest.json"] = Json(new[] { new { Config = PathOf(Configuration), Layers = Layers.Select(Gzip).Select(PathOf) } });
+            files["manifest.json"] = Json(new[] { new { Config = PathOf(Configuration), Layers = Layers.Select(Compress).Select(PathOf) } });
         }
 
         return Tar(files.Select(static file => FileEntry($"./{file.Key}", file.Value)));
@@ -103,4 +98,15 @@ internal sealed record TestImage(params byte[][] Layers)
     private static byte[] Json(object value) => JsonSerializer.SerializeToUtf8Bytes(value);
 
     private static string DigestOf(byte[] content) => $"sha256:{Convert.ToHexStringLower(SHA256.HashData(content))}";
+
+    private static byte[] Write(byte[] content, Func<Stream, Stream> compress)
+    {
+        using var bytes = new MemoryStream();
+        using (Stream compressor = compress(bytes))
+        {
+            compressor.Write(content);
+        }
+
+        return bytes.ToArray();
+    }
 }

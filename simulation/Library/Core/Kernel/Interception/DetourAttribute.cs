@@ -17,7 +17,7 @@ internal class DetourAttribute(string type, string method) : Attribute
 
     public string Method => method;
 
-    /// <summary>Where the target must exist, unless it does everywhere: <c>Windows</c>, <c>Unix</c>, <c>10</c> or <c>11</c>.</summary>
+    /// <summary>Where the target must exist, unless it does everywhere: <c>Windows</c> or <c>Unix</c>.</summary>
     public string? Where { get; set; }
 
     /// <summary>Whether it leaves out the overloads that have further parameters.</summary>

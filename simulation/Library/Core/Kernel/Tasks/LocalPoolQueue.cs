@@ -18,9 +18,8 @@ internal sealed class LocalPoolQueue : IDisposable
     private static readonly FieldInfo? GlobalQueueOfLocals = FindField(LocalsType, "assignedGlobalWorkItemQueue");
     private static readonly object? GlobalQueue = Read(FindField(typeof(ThreadPool), "s_workQueue")?.GetValue(null), "workItems");
 
-    // The method has the second name since .NET 11.
     private static readonly Action<Task, Thread?> ExecuteTask =
-        Method(typeof(Task), "ExecuteFromThreadPool", "ExecuteDirectly").CreateDelegate<Action<Task, Thread?>>();
+        Method(typeof(Task), "ExecuteDirectly").CreateDelegate<Action<Task, Thread?>>();
 
     private readonly object? _outer = LocalsOfThread!.GetValue(null);
     private readonly Func<object?> _pop;

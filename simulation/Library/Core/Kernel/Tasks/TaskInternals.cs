@@ -17,8 +17,8 @@ internal static class TaskInternals
 
     private static readonly ConcurrentDictionary<(Type Type, string Prefix), FieldInfo[]> Fields = new();
     private static readonly ConcurrentDictionary<Type, FieldInfo[]> Awaiters = new();
-    private static readonly FieldInfo? InstrumentationFlags =
-        FindField(FindType("System.Runtime.CompilerServices.AsyncInstrumentation"), "s_activeFlags");
+    private static readonly FieldInfo InstrumentationFlags =
+        Field(Type("System.Runtime.CompilerServices.AsyncInstrumentation"), "s_activeFlags");
 
     private static readonly FieldInfo DelegateField = Field(typeof(Task), "m_action");
     private static readonly FieldInfo ContinuationField = Field(typeof(Task), "m_continuationObject");
@@ -119,14 +119,8 @@ internal static class TaskInternals
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_asyncDebuggingEnabled")]
     public static extern ref bool ListsActiveTasks(Task? declaringType = null);
 
-    /// <summary>Applies a change of that switch. Since .NET 11, async methods read a copy of it.</summary>
-    public static void ReloadSwitch()
-    {
-        if (InstrumentationFlags is { } flags)
-        {
-            flags.SetValue(null, Enum.Parse(flags.FieldType, "Synchronize"));
-        }
-    }
+    /// <summary>Applies a change of that switch, of which async methods read a copy.</summary>
+    public static void ReloadSwitch() => InstrumentationFlags.SetValue(null, Enum.Parse(InstrumentationFlags.FieldType, "Synchronize"));
 
     /// <summary>The tasks that have not ended, by their IDs. The runtime locks the table for each change.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_currentActiveTasks")]

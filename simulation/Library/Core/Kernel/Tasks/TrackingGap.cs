@@ -8,19 +8,11 @@ internal static class TrackingGap
 {
     public const string ViolationName = "harness.inconclusive";
 
-    private const string PreviewVariable = "DOTNET_RuntimeAsync";
-
     /// <summary>What the simulator cannot see, and why; null if it sees everything.</summary>
     public static string? Reason { get; } = Find();
 
     private static string? Find()
     {
-        if (Environment.Version.Major == 10 && Environment.GetEnvironmentVariable(PreviewVariable) == "1")
-        {
-            return $"{PreviewVariable}=1 turns on the preview of runtime-async, whose waiting methods .NET 10 does not reveal. "
-                + "Target .NET 11, or build and run the test without runtime-async";
-        }
-
         try
         {
             return ActiveTaskHook.Instance is { } hook && ReadsSamples(hook) ? null

@@ -15,10 +15,9 @@ internal sealed partial class DigestStream(Stream source, CancellationToken canc
     public long BytesMax { get; init; } = ImageLimits.Bytes;
 
     /// <summary>
-    /// While tar headers are read, the position that they must not pass. Zeros then follow the end of the source, because some tools
-    /// omit the last padding and the end marker.
+    /// While tar headers are read, zeros follow the end of the source, because some tools omit the last padding and the end marker.
     /// </summary>
-    public long? HeadersEnd { get; set; }
+    public bool ReadsHeaders { get; set; }
 
     public override bool CanRead => true;
 
@@ -51,15 +50,11 @@ internal sealed partial class DigestStream(Stream source, CancellationToken canc
     public override int Read(Span<byte> buffer)
     {
         cancellation.ThrowIfCancellationRequested();
-        if (_position + buffer.Length > HeadersEnd)
-        {
-            throw new InvalidDataException($"the headers of an entry are larger than {ImageLimits.DocumentBytes >> 20} MiB");
-        }
 
         // The tar reader asks for all records of a PAX header at once.
-        int count = HeadersEnd is null ? source.Read(buffer) : source.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
+        int count = ReadsHeaders ? source.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false) : source.Read(buffer);
         _hash.AppendData(buffer[..count]);
-        if (HeadersEnd is not null)
+        if (ReadsHeaders)
         {
             PaxRecords.MaskLineFeeds(buffer[..count]);
             buffer[count..].Clear();

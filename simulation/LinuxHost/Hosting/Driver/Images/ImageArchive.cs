@@ -1,5 +1,3 @@
-// Layers that are compressed with zstd are refused, because .NET 10 has no decoder for them.
-
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text.Json;
@@ -8,7 +6,7 @@ using SimGraph.Hosting.Model.Syntax;
 
 namespace SimGraph.Hosting.Driver.Images;
 
-/// <summary>The files of a folder, a tar file or a gzipped tar file that contains images.</summary>
+/// <summary>The files of a folder, or of a tar file with images, which may be compressed with gzip or zstd.</summary>
 internal sealed class ImageArchive : IDisposable
 {
     public const string WrongFormat = "is neither an OCI layout nor an archive of 'docker save'";
@@ -144,7 +142,7 @@ internal sealed class ImageArchive : IDisposable
         return magic switch
         {
             [0x1F, 0x8B, ..] => Own(new GZipStream(stream, CompressionMode.Decompress, leaveOpen: true)),
-            [0x28, 0xB5, 0x2F, 0xFD] => throw new UsageException(refusal("zstd")),
+            [0x28, 0xB5, 0x2F, 0xFD] => Own(new ZstandardStream(stream, CompressionMode.Decompress, leaveOpen: true)),
             [0xFD, 0x37, 0x7A, 0x58] => throw new UsageException(refusal("xz")),
             [0x42, 0x5A, 0x68, _] => throw new UsageException(refusal("bzip2")),
             _ => stream,

@@ -6,7 +6,7 @@ internal static class ImageLimits
     /// <summary>All layers of an image together, or a whole archive, after decompression.</summary>
     public const long Bytes = 8L << 30;
 
-    /// <summary>An index, a manifest, a configuration, or the headers of one tar entry.</summary>
+    /// <summary>An index, a manifest or a configuration.</summary>
     public const int DocumentBytes = 4 << 20;
 
     public const int Documents = 1000;

@@ -88,9 +88,9 @@ internal sealed class LayerUnpacker
 
     private TarEntry? ReadHeaders(TarReader reader, DigestStream content)
     {
-        content.HeadersEnd = content.Position + ImageLimits.DocumentBytes;
+        content.ReadsHeaders = true;
         TarEntry? entry = reader.GetNextEntry();
-        content.HeadersEnd = null;
+        content.ReadsHeaders = false;
         if (entry is not null && (_nameCharacters += entry.Name.Length + entry.LinkName.Length) > ImageLimits.NameCharacters)
         {
             throw ImageLimits.TooManyEntries();

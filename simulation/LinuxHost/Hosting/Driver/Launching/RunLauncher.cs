@@ -57,11 +57,6 @@ internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadO
         MachineCheck.NoLibrary,
     ];
 
-    /// <summary>What no run of these programs can check on this runtime.</summary>
-    public IReadOnlyList<CoverageGap> Gaps { get; } = RuntimeProfile.Of(runtime.Major).HasRuntimeAsync
-        ? []
-        : RuntimeAsyncCode.GapsOfPreview(machines.Select(static machine => HostedCommandText.Parse(machine).Program));
-
     /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>
     public void Precompile(CancellationToken abort)
     {

@@ -127,11 +127,6 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         var standIns = new StandInEvidence();
         ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, static run => run.Launch(run.Request, null));
         RunResult result = standIns.Annotate(outcome.Result);
-        if (RunGaps.PremisesOf(result.Counters) is [_, ..] unmet)
-        {
-            result = result with { Counters = Premises.Sum(result.Counters.Concat(unmet)) };
-        }
-
         return outcome with { Result = MustBeComplete ? RunGaps.Forbid(result) : result };
     }
 
@@ -159,7 +154,7 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         wanted = wanted with { SendsEvents = wanted.SendsEvents || plan.ListsCalls };
         var observed = new ObservedRun(request, plan, print, standIns) { IsVariant = isVariant };
         RunResult result = execute(new PreparedRun(wanted, launcher, IsWarm: pool is not null, Launch));
-        (result, IReadOnlyList<ServiceCall>? calls) = observed.Complete(RunGaps.Add(result, launcher.Gaps), Protocols);
+        (result, IReadOnlyList<ServiceCall>? calls) = observed.Complete(result, Protocols);
         return new ScenarioOutcome(result, List(plan)) { Details = calls };
 
         RunResult Launch(HostedRequest run, Func<ContainerRequest, PreparedContainer>? start)

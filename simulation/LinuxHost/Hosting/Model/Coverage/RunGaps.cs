@@ -49,15 +49,6 @@ internal static class RunGaps
     public static RunResult Forbid(RunResult run) =>
         AreForbidden(run.Counters) ? run with { Counters = Premises.Sum(run.Counters.Append(Forbidden)) } : run;
 
-    /// <summary>
-    /// Returns an unmet premise if there is a gap of the kind <see cref="GapKind.Unsupported"/>. Such a gap makes a pass inconclusive even
-    /// without <c>--fail-on incomplete</c>.
-    /// </summary>
-    public static KeyValuePair<string, long>[] PremisesOf(IEnumerable<KeyValuePair<string, long>> counters) =>
-        In(counters).Any(static gap => gap.Kind == GapKind.Unsupported)
-            ? [Premises.Of(isMet: false, "a check does not support the program on this runtime")]
-            : [];
-
     private static KeyValuePair<string, long> CounterOf(CoverageGap gap) =>
         new($"{Prefix}{gap.Kind}\t{gap.Reason.Replace('\t', ' ')}\t{gap.Remedy}", 1);
 

@@ -40,10 +40,9 @@ internal static class CoreHooks
         new LibraryHook(CoreLibrary, HookScope.Tests, "which test has started a task").In($"{Tasks}.Task").Value("CapturedContext"),
     ];
 
-    /// <summary>The name of its thread in .NET 10, and in .NET 11. The other threads that the runtime names are never leaks.</summary>
+    /// <summary>The name of its thread. The other threads that the runtime names are never leaks.</summary>
     public static readonly LibraryHook LongRunningThread =
-        new LibraryHook(CoreLibrary, HookScope.Stops, "whether a long-running task is leaked")
-            .Text(".NET Long Running Task", ".NET Long Task");
+        new LibraryHook(CoreLibrary, HookScope.Stops, "whether a long-running task is leaked").Text(".NET Long Task");
 
     public static readonly LibraryHook CollectionVersion =
         new LibraryHook(CoreLibrary, HookScope.Tests, "changes of static collections that a test undoes")

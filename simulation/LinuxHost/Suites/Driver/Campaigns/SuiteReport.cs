@@ -116,7 +116,6 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
             .. Search is null || IsShard ? [] : new[] { PremiseOf(Search) },
             .. Omissions().Concat(PoorReach).Select(static reason => Premises.Of(isMet: false, reason)),
-            .. RunGaps.PremisesOf(Counters),
             .. MustBeComplete && RunGaps.AreForbidden(Counters) ? new[] { RunGaps.Forbidden } : [],
         ];
     }

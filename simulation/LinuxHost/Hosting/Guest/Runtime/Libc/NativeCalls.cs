@@ -67,12 +67,7 @@ internal static unsafe partial class NativeCalls
 
     private static void Bind(MethodInfo call, string library, string name)
     {
-        if (RuntimeProfile.Current.PrelinkBinds)
-        {
-            Marshal.Prelink(call);
-            return;
-        }
-
+        // Marshal.Prelink does not always load the library.
         // NativeLibrary.Load searches as a P/Invoke does, except that it omits the assembly's DllImportResolver.
         Assembly assembly = call.Module.Assembly;
         nint resolved = (nint)typeof(NativeLibrary).GetMethod(

@@ -91,14 +91,14 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     private bool GetsOnlyOrderPoints(string path, bool isFramework) => FindsRaces && OrderPoints.Applies(path) && !GetsSwitchPoints(path)
         && !(isFramework && Path.GetFileName(path) == OrderPoints.PrecompiledFile);
 
-    // The preview of runtime-async in .NET 10 refuses the split code. RuntimeAsyncCode reports its gap.
-    private bool GetsAsyncStubs(string path) => RuntimeProfile.Current.HasRuntimeAsync && Own.Contains(path);
-
     private bool GetsOwnerPoints(string path) => ShowsOwners && Own.Contains(path);
 
     private bool GetsHostPoints(string path) => ShowsOwners && OwnerPoints.IsOfHost(path);
 
     private bool GetsResets(string path) => ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
+
+    private static bool UsesRuntimeAsync(MetadataReader metadata) => metadata.MethodDefinitions.Any(
+        method => metadata.GetMethodDefinition(method).ImplAttributes.HasFlag(System.Reflection.MethodImplAttributes.Async));
 
     private static bool HasNativeCallOrFinalizer(MetadataReader metadata) => metadata.GetTableRowCount(TableIndex.ModuleRef) > 0
         || metadata.MethodDefinitions.Any(
@@ -111,7 +111,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             using var image = new PEReader(File.OpenRead(path));
             return image.HasMetadata && (GetsSwitchPoints(path) || GetsOwnerPoints(path)
                 || HasNativeCallOrFinalizer(image.GetMetadataReader())
-                || (GetsAsyncStubs(path) && RuntimeAsyncCode.IsIn(image.GetMetadataReader())));
+                || (Own.Contains(path) && UsesRuntimeAsync(image.GetMetadataReader())));
         }
         catch (BadImageFormatException)
         {
@@ -134,7 +134,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         if (isPatched)
         {
             bool isPackage = !Own.Contains(path);
-            if (GetsAsyncStubs(path))
+            if (!isPackage)
             {
                 AsyncStubs.Insert(module.GetTypes().SelectMany(static type => type.Methods));
             }

@@ -142,12 +142,6 @@ internal static unsafe partial class FileHandlers
             && offset + length - file.Length > Caller.Process!.Machine.Disk.Image.BytesFree
             ? Errno.Fail(ErrorNumber.NoSpace) : 0;
 
-    public static uint GetFileSystemType(nint descriptor, ref bool real)
-    {
-        const uint Ext4 = 0xEF53;
-        return CallerFiles.Accepted(descriptor, ref real) == 0 ? Ext4 : 0;
-    }
-
     public static int FileSystemSupportsLocking(nint descriptor, int operation, int isWritable, ref bool real) =>
         CallerFiles.Find(descriptor, ref real) is null ? 0 : 1;
 

@@ -123,7 +123,7 @@ internal static unsafe partial class FileTransferHandlers
         }
     }
 
-    public static nint Dup(nint descriptor, ref bool real)
+    internal static nint Dup(nint descriptor, ref bool real)
     {
         if (Caller.Process is { } process && process.Descriptors.Console(descriptor) is { } console)
         {

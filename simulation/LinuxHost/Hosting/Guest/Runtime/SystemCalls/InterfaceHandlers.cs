@@ -11,8 +11,9 @@ namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 internal static unsafe class InterfaceHandlers
 {
     private const int InterfaceNameBytes = 16;
+    private const int InterfaceBytes = 56;
 
-    /// <summary>The address may be longer (<see cref="RuntimeProfile.InterfaceBytes"/>), so the fields after it stay zero.</summary>
+    /// <summary>The address is longer in the framework (<see cref="InterfaceBytes"/>), so the fields after it stay zero.</summary>
     public struct InterfaceInfo
     {
         public fixed byte Name[InterfaceNameBytes];
@@ -48,10 +49,9 @@ internal static unsafe class InterfaceHandlers
         (string Name, uint Address)[] all = MachineAddresses.InterfacesOf(process.Machine);
 
         // The framework frees both arrays as one block.
-        int size = RuntimeProfile.Current.InterfaceBytes;
         *interfaceCount = *addressCount = all.Length;
-        *interfaces = (InterfaceInfo*)NativeMemory.AllocZeroed((nuint)all.Length, (nuint)(size + sizeof(InterfaceAddress)));
-        *addresses = (InterfaceAddress*)((byte*)*interfaces + (all.Length * size));
+        *interfaces = (InterfaceInfo*)NativeMemory.AllocZeroed((nuint)all.Length, (nuint)(InterfaceBytes + sizeof(InterfaceAddress)));
+        *addresses = (InterfaceAddress*)((byte*)*interfaces + (all.Length * InterfaceBytes));
         for (int i = 0; i < all.Length; i++)
         {
             var info = new InterfaceInfo
@@ -70,7 +70,7 @@ internal static unsafe class InterfaceHandlers
 
             // Programs derive the id of a node from the hardware address, so it differs between machines.
             BinaryPrimitives.WriteUInt32BigEndian(new Span<byte>(info.Address + 2, sizeof(uint)), all[i].Address);
-            *(InterfaceInfo*)((byte*)*interfaces + (i * size)) = info;
+            *(InterfaceInfo*)((byte*)*interfaces + (i * InterfaceBytes)) = info;
             (*addresses)[i] = address;
         }
 

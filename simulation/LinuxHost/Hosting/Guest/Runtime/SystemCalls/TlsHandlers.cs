@@ -1,4 +1,4 @@
-// SslStream encrypts with one call of OpenSSL, or with a write and a read of a memory buffer. All these calls reach the real library.
+// SslStream encrypts with one call of OpenSSL, which reaches the real library.
 //
 // Reports show what a .NET program writes to an SslStream over TCP, but not what a native program encrypts.
 
@@ -22,19 +22,6 @@ internal static unsafe partial class TlsHandlers
         return 0;
     }
 
-    public static int BioRead(nint buffer, byte* ciphertext, int room, ref bool real)
-    {
-        if (Caller.Process is not { Tls: { Plaintext: not null } records })
-        {
-            real = true;
-            return 0;
-        }
-
-        int count = ReadCiphertext(buffer, (nint)ciphertext, room);
-        records.OnEncrypted(new ReadOnlySpan<byte>(ciphertext, Math.Max(count, 0)));
-        return count;
-    }
-
     public static int SslEncrypt(
         nint session, byte* plaintext, int count, byte* ciphertext, int room, int* written, int* pending, int* error, ref bool real)
     {
@@ -49,12 +36,6 @@ internal static unsafe partial class TlsHandlers
         records.OnEncrypted(new ReadOnlySpan<byte>(ciphertext, *written));
         return result;
     }
-
-    // The first call loads the library.
-    private static int ReadCiphertext(nint buffer, nint target, int room) => Caller.Unsimulated(() => ReadRealBuffer(buffer, target, room));
-
-    [LibraryImport("libSystem.Security.Cryptography.Native.OpenSsl", EntryPoint = "CryptoNative_BioRead")]
-    private static partial int ReadRealBuffer(nint buffer, nint target, int room);
 
     [LibraryImport("libSystem.Security.Cryptography.Native.OpenSsl", EntryPoint = "CryptoNative_SslEncrypt")]
     private static partial int Encrypt(

@@ -33,7 +33,7 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
 
     /// <summary>Whether an exception that leaves this frame of a stack is stored in the task of an async method.</summary>
     public static bool FailsTask(MethodBase method) =>
-        method.Name == "MoveNext" || method.MethodImplementationFlags.HasFlag(RuntimeAsyncCode.Flag)
+        method.Name == "MoveNext" || method.MethodImplementationFlags.HasFlag(MethodImplAttributes.Async)
         || IsRuntimeTask(method.DeclaringType);
 
     /// <summary>Returns the methods in a task, a pooled box or an async iterator, innermost first; none for other objects.</summary>

@@ -23,7 +23,7 @@ internal static class CoreLibrary
 
     private static readonly PropertyInfo IsPoolThread = typeof(Thread).GetProperty("IsThreadPoolThread")!;
     private static readonly FieldInfo ThreadBody = Field(Type("System.Threading.Thread+StartHelper"), "_start");
-    private static readonly FieldInfo LockEvent = Field(typeof(Lock), RuntimeProfile.Current.LockEvent);
+    private static readonly FieldInfo LockEvent = Field(typeof(Lock), "_waitEventOrCondition");
     private static readonly Type TimerQueue = Type("System.Threading.TimerQueue");
     private static readonly Array TimerQueues = (Array)Property(TimerQueue, "Instances").GetValue(null)!;
 

@@ -59,13 +59,8 @@ internal sealed class ProcessActivity
     /// <summary>Returns the tasks of the last few async methods that have run, latest first.</summary>
     public IEnumerable<Task> Latest() => _runs.TakeLast(LatestMax).Reverse().Select(static run => run.Method);
 
-    public void OnCreated(Exception exception)
-    {
-        if (RuntimeProfile.Current.HasRuntimeAsync)
-        {
-            Rethrown.Add(exception);
-        }
-    }
+    /// <summary>The framework is compiled with runtime-async, where an exception passes an await without a rethrow.</summary>
+    public void OnCreated(Exception exception) => Rethrown.Add(exception);
 
     public void OnRethrow(Exception exception)
     {
