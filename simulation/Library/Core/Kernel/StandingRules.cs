@@ -67,6 +67,15 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
         Continue(series);
     }
 
+    /// <summary>Lets the next call continue a series.</summary>
+    public void Continue(CallSeries? series)
+    {
+        if (series is not null)
+        {
+            _justEnded = (series, Machine.World.Scheduler.WaitedTicks);
+        }
+    }
+
     public void Receives()
     {
         _usesNetwork = true;
@@ -149,15 +158,6 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
         if (!Machine.World.Findings.Accepts(rule))
         {
             Machine.World.FailUnlessAccepted(new(ViolationClass.Liveness, rule, message) { Machine = Machine.Name, Task = task.Path });
-        }
-    }
-
-    /// <summary>Lets the next call continue a series.</summary>
-    private void Continue(CallSeries? series)
-    {
-        if (series is not null)
-        {
-            _justEnded = (series, Machine.World.Scheduler.WaitedTicks);
         }
     }
 

@@ -82,10 +82,14 @@ internal sealed class ThreadWaits(InterceptedRun run)
             return;
         }
 
+        // The program has not chosen this wait, so it is no pause between the attempts of a retry.
+        StandingRules? rules = run.Process.Incarnation.Rules;
+        CallSeries? series = rules?.CallBegins();
         int pauses = Baton.EnsureSelf().Pauses;
         Wait("another thread, in a busy loop", TimeSpan.FromMicroseconds(1 << Math.Min(pauses, PauseDoublingsMax)), Never,
             isInterruptible: false);
         Baton.EnsureSelf().Pauses = pauses + 1;
+        rules?.Continue(series);
     }
 
     /// <summary>Parks the calling thread until it is woken, or the condition holds. It waits for nothing, so no ledger has it.</summary>
