@@ -78,5 +78,6 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
             CodeInsertion.InsertFirst(method, _ => [value, Create(OpCodes.Ret)]);
         Return(core.Find("System.Marvin", "GenerateSeed"), Create(OpCodes.Ldc_I8, (long)Seed));
         Return(core.Find("System.HashCode", "GenerateGlobalSeed"), Create(OpCodes.Ldc_I4, Seed));
+        DelegateHashes.RemoveAddresses(core);
     }
 }

@@ -3,6 +3,7 @@ using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Rules.Hooks;
+using SimGraph.InterceptionPatcher.Editing;
 using static SimGraph.InterceptionPatcher.Editing.CodeInsertion;
 
 namespace SimGraph.Hosting.Patching;
@@ -117,6 +118,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
 
         Answer(hash, HashCode, This());
         Array.ForEach(Members, type => Answer(Find($"System.Reflection.{type}", "GetHashCode"), HashCode, This()));
+        DelegateHashes.RemoveAddresses(core);
 
         // The default hash code of a struct includes the address of its type.
         MethodDefinition ofStruct = Find("System.ValueType", "GetHashCode");
