@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using System.Threading.Tasks.Dataflow;
@@ -127,6 +128,11 @@ public sealed class InterceptedCallTests
         Assert.Empty(NumbersOf(1).Intersect(NumbersOf(2)));
     }
 
+    // The addresses of the two methods would differ in the next process.
+    [Fact]
+    public void The_hash_code_of_a_delegate_contains_no_address() =>
+        Assert.Equal(new Func<Guid>(Guid.NewGuid).GetHashCode(), new Func<Guid>(Guid.CreateVersion7).GetHashCode());
+
     [Theory]
     [InlineData(false, TaskCreationOptions.None, true)]
     [InlineData(true, TaskCreationOptions.None, true)]
@@ -135,19 +141,30 @@ public sealed class InterceptedCallTests
         Runs.Passing(async _ =>
         {
             var signal = new TaskCompletionSource(options);
-            async Task WaitAsync() => await signal.Task.ConfigureAwait(keepsContext);
-            Task waiter = WaitAsync();
-            bool? hasRun = null;
-            using var timer = new Timer(
-                _ =>
-                {
-                    signal.SetResult();
-                    hasRun = waiter.IsCompleted;
-                },
-                null, 1, Timeout.Infinite);
-            await Task.Delay(2);
-            Assert.Equal(isInline, hasRun);
+            async Task<string> WaitAsync()
+            {
+                await signal.Task.ConfigureAwait(keepsContext);
+                return Environment.StackTrace;
+            }
+
+            Task<string> waiter = WaitAsync();
+            using var timer = new Timer(_ => signal.SetResult(), null, 1, Timeout.Infinite);
+            Assert.Equal(isInline, (await waiter).Contains("Task.RunContinuations", StringComparison.Ordinal));
         });
+
+    // ReadAtLeastAsync is a method of .NET that awaits the read.
+    [Fact]
+    public void A_method_of_DotNet_also_runs_inside_SetResult() => Runs.Passing(static async _ =>
+    {
+        var read = new TaskCompletionSource<int>();
+        await using var stream = new PendingStream(read.Task);
+        using var timer = new Timer(_ => Complete(), null, 1, Timeout.Infinite);
+        await stream.ReadAtLeastAsync(new byte[1], 1).ConfigureAwait(false);
+        Assert.Contains(nameof(Complete), Environment.StackTrace, StringComparison.Ordinal);
+
+        [MethodImpl(MethodImplOptions.NoInlining | MethodImplOptions.NoOptimization)]
+        void Complete() => read.SetResult(1);
+    });
 
     [Fact]
     public void The_code_of_a_crashed_process_is_not_resumed()
@@ -215,5 +232,10 @@ public sealed class InterceptedCallTests
 
         Assert.True(DateTimeOffset.UtcNow > World.Epoch.AddDays(1));
         Assert.True(await Task.Run(static () => Thread.CurrentThread.IsThreadPoolThread));
+    }
+
+    private sealed class PendingStream(Task<int> read) : MemoryStream
+    {
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) => new(read);
     }
 }

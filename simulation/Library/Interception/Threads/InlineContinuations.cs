@@ -11,6 +11,10 @@ namespace SimGraph.Simulation.Interception.Threads;
 /// <summary>Runs the continuation of an await inside the call that completes its task, as a server does.</summary>
 internal sealed class InlineContinuations(World world, TaskTracker tasks)
 {
+    public const string OfRuntimeAsync = "System.Runtime.CompilerServices.RuntimeAsyncTaskContinuation";
+
+    private static readonly FieldInfo FlagsField = RuntimeMembers.Field(RuntimeMembers.Type(OfRuntimeAsync), "Flags");
+    private static readonly int OnThreadPool = (int)Enum.Parse(FlagsField.FieldType, "ContinueOnThreadPool");
     private static readonly Type InContext = RuntimeMembers.Type("System.Threading.Tasks.SynchronizationContextAwaitTaskContinuation");
     private static readonly FieldInfo ContextField = RuntimeMembers.Field(InContext, "m_syncContext");
     private static readonly FieldInfo ActionField = RuntimeMembers.Field(InContext, "m_action");
@@ -21,6 +25,26 @@ internal sealed class InlineContinuations(World world, TaskTracker tasks)
         Task? resumed = TaskInternals.TaskResumedBy(continuation);
         return (resumed is null || !(tasks.IsOfEndedProcess(resumed) || tasks.IsOfOutside(resumed)))
             && TryRunAs((resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current, continuation);
+    }
+
+    /// <summary>Runs the continuation of <c>ConfigureAwait(false)</c> in a runtime-async method, as most methods of .NET are.</summary>
+    public bool TryRunRuntimeTask(object continuation)
+    {
+        int flags = (int)FlagsField.GetValue(continuation)!;
+        if ((flags & OnThreadPool) == 0)
+        {
+            return false;
+        }
+
+        // .NET uses the object again for a later await, so it clears the flag before it resumes the method.
+        FlagsField.SetValue(continuation, flags & ~OnThreadPool);
+        if (TryRun(TaskInternals.TaskResumedBy(continuation)!))
+        {
+            return true;
+        }
+
+        FlagsField.SetValue(continuation, flags);
+        return false;
     }
 
     /// <summary>Runs the continuation of a plain await. The simulator's own methods rely on being queued, so they are left out.</summary>

@@ -29,7 +29,7 @@ internal static class EndedWaits
         DropDelegates(unfinished);
         foreach (Task method in unfinished)
         {
-            object? awaited = TaskInternals.StateMachineOf(method) is { } machine ? TaskInternals.AwaitedBy(machine) : null;
+            object? awaited = TaskInternals.AwaitedIn(method);
             if (awaited is Task task)
             {
                 foreach (object link in TaskInternals.ContinuationsOf(task).Where(one => TaskInternals.TaskResumedBy(one) == method))
@@ -58,7 +58,7 @@ internal static class EndedWaits
 
     private static bool TryDisconnect(object source, Task method)
     {
-        if (RuntimeMembers.Read(source, "_continuationState") != method)
+        if (TaskInternals.TaskResumedBy(RuntimeMembers.Read(source, "_continuationState")) != method)
         {
             return false;
         }

@@ -16,10 +16,11 @@ internal static class HeldTasks
     public static IEnumerable<Task> In(IEnumerable<Task> methods)
     {
         var seen = new HashSet<object>(ReferenceEqualityComparer.Instance);
-        List<object> level = [.. methods.Select(TaskInternals.StateMachineOf).OfType<object>()];
+        IEnumerable<object?> next = methods.SelectMany(TaskInternals.VariablesOf);
         for (int depth = 0; depth < DepthMax; depth++)
         {
-            level = [.. level.SelectMany(ReferencesOf).OfType<object>().Where(seen.Add).Take(ObjectsMax)];
+            List<object> level = [.. next.OfType<object>().Where(seen.Add).Take(ObjectsMax)];
+            next = level.SelectMany(ReferencesOf);
             foreach (Task task in level.OfType<Task>())
             {
                 yield return task;

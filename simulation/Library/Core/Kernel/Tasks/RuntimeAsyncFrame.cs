@@ -16,6 +16,36 @@ internal sealed record RuntimeAsyncFrame(MethodBase Method, object State, nint A
 {
     private const string Helpers = "System.Runtime.CompilerServices.AsyncHelpers";
 
+    private static readonly Type BaseOfStates = RuntimeMembers.Type("System.Runtime.CompilerServices.Continuation");
+
+    /// <summary>The line of the await; null without symbols.</summary>
+    public SourceLines.Line? FindLine() => Locate(Address) is { } frame ? SourceLines.Of(Method, frame.GetILOffset()) : null;
+
+    /// <summary>Whether an object is the <see cref="State"/> of a frame, for which <c>GetType</c> throws.</summary>
+    public static bool IsState(object? value) => BaseOfStates.IsInstanceOfType(value) && Unsafe.As<Continuation>(value)!.Address != 0;
+
+    /// <summary>Returns the objects to which the variables in the <see cref="State"/> of a frame refer.</summary>
+    public static List<object?> VariablesIn(object state)
+    {
+        // The collector's map of an object lies before its method table: a count, and then the offset and the length of each series of
+        // references. A length is stored without the size of the object, which is the table's second number.
+        ref nint start = ref Unsafe.Add(ref Unsafe.As<StrongBox<nint>>(state).Value, -1);
+        nint table = start;
+        List<object?> found = [];
+        for (int series = 1; series <= Marshal.ReadIntPtr(table, -nint.Size); series++)
+        {
+            nint offset = Marshal.ReadIntPtr(table, -2 * series * nint.Size);
+            nint end = offset + Marshal.ReadIntPtr(table, ((-2 * series) - 1) * nint.Size) + Marshal.ReadInt32(table, sizeof(int));
+            for (; offset < end; offset += nint.Size)
+            {
+                found.Add(Unsafe.As<nint, object?>(ref Unsafe.AddByteOffset(ref start, offset)));
+            }
+        }
+
+        found.RemoveAll(one => one == Unsafe.As<Continuation>(state).Next);
+        return found;
+    }
+
     public static bool IsTask(Type? type) => type?.Name == "RuntimeAsyncTask`1";
 
     /// <summary>Returns the methods in a task, innermost first; none for other objects.</summary>

@@ -27,6 +27,17 @@ internal static class TaskInternals
     /// <summary>Returns the state machine in the task of an async method; null for other objects.</summary>
     public static object? StateMachineOf(object? task) => Read(task, "StateMachine");
 
+    /// <summary>Whether a task is that of an async method. Most methods of .NET use runtime-async, and have no state machine.</summary>
+    public static bool IsOfMethod(Task task) => RuntimeAsyncFrame.IsTask(task.GetType()) || StateMachineOf(task) is not null;
+
+    /// <summary>Returns the task or other source that the async method of a task awaits; null for other tasks.</summary>
+    public static object? AwaitedIn(Task task) =>
+        StateMachineOf(task) is { } machine ? AwaitedBy(machine) : RuntimeAsyncFrame.AwaitedIn(task);
+
+    /// <summary>Returns the values of the variables that the async method of a task keeps while it waits.</summary>
+    public static IEnumerable<object?> VariablesOf(Task task) => StateMachineOf(task) is { } machine ? References.PartsOf(machine)
+        : RuntimeAsyncFrame.In(task).SelectMany(static frame => RuntimeAsyncFrame.VariablesIn(frame.State));
+
     /// <summary>Returns the number of the await at which a state machine is suspended; null while it runs, and after its end.</summary>
     public static int? AwaitNumberOf(object stateMachine) => Read(stateMachine, "<>1__state") is int state and >= 0 ? state : null;
 
@@ -43,7 +54,7 @@ internal static class TaskInternals
 
     /// <summary>Returns the first async method for which <c>WaitAsync</c>, or <c>Task.WhenAny</c> of two tasks, still waits.</summary>
     public static Task? MethodIn(Task task) =>
-        PartsOf(task, FieldsOf(task, "_task")).FirstOrDefault(static part => !part.IsCompleted && StateMachineOf(part) is not null);
+        PartsOf(task, FieldsOf(task, "_task")).FirstOrDefault(static part => !part.IsCompleted && IsOfMethod(part));
 
     /// <summary>Returns the tasks of <c>ValueTask.AsTask</c> that a combinator waits for. The runtime announces none of them.</summary>
     public static IEnumerable<Task> AdaptersIn(Task task) =>
@@ -99,7 +110,7 @@ internal static class TaskInternals
     public static bool IsAwaited(Task task) => ContinuationField.GetValue(task) switch
     {
         null => false,
-        Task next when StateMachineOf(next) is null && !RuntimeAsyncFrame.IsTask(next.GetType()) => IsAwaited(next),
+        Task next when !IsOfMethod(next) => IsAwaited(next),
         var link when Read(link, "m_task") is Task continuation => IsAwaited(continuation),
         _ => true,
     };
@@ -108,7 +119,7 @@ internal static class TaskInternals
     public static bool HasLostItsContinuations(Task task) => ContinuationField.GetValue(task) switch
     {
         List<object?> continuations => continuations.TrueForAll(static one => one is null),
-        Task next => StateMachineOf(next) is null && !RuntimeAsyncFrame.IsTask(next.GetType()) && HasLostItsContinuations(next),
+        Task next => !IsOfMethod(next) && HasLostItsContinuations(next),
         _ => false,
     };
 

@@ -150,8 +150,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     public void Forget(Task task) => _owners?.Remove(task);
 
     /// <summary>Whether a task is that of an async method which has begun outside the run.</summary>
-    public bool IsOfOutside(Task task) =>
-        TaskInternals.StateMachineOf(task) is not null && OwnerOf(task) is null && !IsOfEndedProcess(task);
+    public bool IsOfOutside(Task task) => TaskInternals.IsOfMethod(task) && OwnerOf(task) is null && !IsOfEndedProcess(task);
 
     public bool IsOfEndedProcess(Task task)
     {

@@ -66,7 +66,16 @@ internal static class WaitChains
             object? machine = awaited as IAsyncStateMachine ?? TaskInternals.StateMachineOf(awaited);
             if (machine is null)
             {
-                awaited = awaited is Task adapter ? TaskInternals.SourceOf(adapter) ?? TaskInternals.MethodIn(adapter) : null;
+                foreach (RuntimeAsyncFrame frame in Enumerable.Reverse(RuntimeAsyncFrame.In(awaited)))
+                {
+                    if (CallSites.IsOwn(frame.Method.DeclaringType))
+                    {
+                        yield return Describe(frame.Method, frame.FindLine());
+                    }
+                }
+
+                awaited = awaited is not Task task ? null
+                    : TaskInternals.AwaitedIn(task) ?? TaskInternals.SourceOf(task) ?? TaskInternals.MethodIn(task);
                 continue;
             }
 
@@ -88,7 +97,9 @@ internal static class WaitChains
     private static string Describe((Type Machine, int? Await) place, object machine)
     {
         MethodInfo method = WaitingMethod.MoveNextOf(machine);
-        SourceLines.Line? line = place.Await is { } number ? SourceLines.OfAwait(method, number) : null;
-        return StackCapture.FrameOf(method, line?.File, line?.Number ?? 0).ToString();
+        return Describe(method, place.Await is { } number ? SourceLines.OfAwait(method, number) : null);
     }
+
+    private static string Describe(MethodBase method, SourceLines.Line? line) =>
+        StackCapture.FrameOf(method, line?.File, line?.Number ?? 0).ToString();
 }

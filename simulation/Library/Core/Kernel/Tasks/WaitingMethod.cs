@@ -84,8 +84,5 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask? Owner, MethodBase
     private static WaitingMethod? OfRuntimeTask(Task task, SimulatedTask? owner, bool includesDotNet) =>
         RuntimeAsyncFrame.In(task).OrderBy(static frame => !CallSites.IsOwn(frame.Method.DeclaringType))
             .FirstOrDefault(frame => IsListed(frame.Method.DeclaringType, includesDotNet)) is { } own
-            ? new WaitingMethod(
-                task, owner, own.Method,
-                () => RuntimeAsyncFrame.Locate(own.Address) is { } frame ? SourceLines.Of(own.Method, frame.GetILOffset()) : null)
-            : null;
+            ? new WaitingMethod(task, owner, own.Method, own.FindLine) : null;
 }

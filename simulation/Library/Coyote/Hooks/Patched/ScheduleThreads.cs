@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Microsoft.Coyote.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Tasks;
@@ -16,7 +15,7 @@ internal sealed class ScheduleThreads(Schedule schedule)
     internal void Queue(object item)
     {
         // Coyote's strategies give one priority to a task and its continuations. The task of an async method is a continuation.
-        bool isNewTask = item is Task && !item.GetType().GenericTypeArguments.Any(typeof(IAsyncStateMachine).IsAssignableFrom);
+        bool isNewTask = item is Task task && !TaskInternals.IsOfMethod(task);
         if (isNewTask)
         {
             schedule.Tasks.Add((Task)item);

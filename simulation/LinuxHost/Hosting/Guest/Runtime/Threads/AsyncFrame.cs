@@ -9,7 +9,6 @@ using SimGraph.Hosting.Model.Programs;
 using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Tasks;
-using Continuation = SimGraph.Simulation.Kernel.Tasks.RuntimeAsyncFrame.Continuation;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 
@@ -85,8 +84,7 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
 
     /// <summary>Returns the value of a variable or parameter that has the type with this full name, or null.</summary>
     public object? Variable(string type) =>
-        (Address != 0 ? References() : State.GetType().GetFields(Members.OfInstance).Select(one => one.GetValue(State)))
-        .FirstOrDefault(value => Members.Is(value, type));
+        (Address != 0 ? RuntimeAsyncFrame.VariablesIn(State) : References.PartsOf(State)).FirstOrDefault(value => Members.Is(value, type));
 
     /// <summary>Finds the source line of <see cref="Address"/>, as the runtime does for the stack trace of an exception.</summary>
     public StackFrame? Locate() => RuntimeAsyncFrame.Locate(Address);
@@ -97,25 +95,4 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
         frames.ConvertAll(static frame => new AsyncFrame(frame.Method, frame.State, frame.Address));
 
     private static object? MachineOf(object? holder) => holder as IAsyncStateMachine ?? TaskInternals.StateMachineOf(holder);
-
-    // The collector's map precedes the method table: the number of runs of references, then the offset of each, and its length minus the
-    // size of the object.
-    private List<object?> References()
-    {
-        Continuation continuation = Unsafe.As<Continuation>(State);
-        ref byte start = ref Unsafe.As<Continuation?, byte>(ref Unsafe.Subtract(ref continuation.Next, 1));
-        nint* table = (nint*)Unsafe.As<byte, nint>(ref start);
-        List<object?> references = [];
-        for (int run = 1; run <= table[-1]; run++)
-        {
-            nint offset = table[-2 * run], end = offset + table[(-2 * run) - 1] + ((int*)table)[1];
-            for (; offset < end; offset += sizeof(nint))
-            {
-                references.Add(Unsafe.As<byte, object?>(ref Unsafe.Add(ref start, offset)));
-            }
-        }
-
-        references.RemoveAll(one => one == continuation.Next);
-        return references;
-    }
 }
