@@ -120,6 +120,12 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
             return new MethodSummary([new MethodEffect(EffectKind.Synchronize)], default);
         }
 
+        if (called is { DeclaringType.Name: nameof(Interlocked), Name: nameof(Interlocked.CompareExchange) }
+            && arguments[0].Path is { } field)
+        {
+            return new MethodSummary([new MethodEffect(EffectKind.Store, field)], default);
+        }
+
         if (called.DeclaringType.Name is nameof(Monitor) or nameof(Lock) && arguments is [{ Path: { } gate }, ..]
             && FieldPath.RootOf(gate) == gate)
         {
