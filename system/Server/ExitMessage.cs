@@ -11,6 +11,6 @@ internal static class ExitMessage
     {
         // A write to a full pipe blocks its thread until the pipe is read, and cannot be cancelled. Process exit ends it.
         Task written = Task.Run(() => Console.Error.WriteLine($"simgraph-server: {message}"));
-        await Task.WhenAny(written, Task.Delay(ReaderTimeout));
+        await written.WaitAsync(ReaderTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

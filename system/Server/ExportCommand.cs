@@ -108,8 +108,9 @@ internal sealed class ExportCommand : Command
         IPlatform platform = await _cluster.OpenAsync(parsed, folder.Path, NullLoggerFactory.Instance, cancellationToken);
         GraphContent content = await new GraphExporter(platform).ExportAsync(
             await LeaderFirstAsync(platform, parsed, cancellationToken), _cluster.Cluster(parsed), writer, cancellationToken);
-        await Console.Error.WriteLineAsync(string.Create(
-            CultureInfo.InvariantCulture, $"exported {content.Nodes} nodes and {content.Edges} edges"));
+        await Console.Error.WriteLineAsync(
+            string.Create(CultureInfo.InvariantCulture, $"exported {content.Nodes} nodes and {content.Edges} edges"),
+            CancellationToken.None);
     }
 
     /// <summary>Puts the leader first, because it has every acknowledged write and other members may lag.</summary>

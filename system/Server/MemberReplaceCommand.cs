@@ -44,7 +44,7 @@ internal sealed class MemberReplaceCommand : Command
         {
             // The node may already have been removed, in which case the cluster no longer knows its address.
             string place = $"--address {address?.ToString() ?? former.Address} --priority {priority ?? former.Priority}";
-            await Console.Error.WriteLineAsync($"to continue, give the same command again, with {place}");
+            await Console.Error.WriteLineAsync($"to continue, give the same command again, with {place}", CancellationToken.None);
             throw;
         }
 

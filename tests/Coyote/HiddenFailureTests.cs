@@ -26,10 +26,10 @@ public sealed class HiddenFailureTests
     }), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void The_stop_of_a_service_does_not_hide_its_failure(bool hasHost) => Assert.Contains(
-        "Service.ExecuteAsync has failed", Failures.Of(_ => RunAsync(hasHost, fails: true)), StringComparison.Ordinal);
+    [InlineData(false, "Service.ExecuteAsync has failed")]
+    [InlineData(true, "broken")] // The stop of a host throws the exception again.
+    public void The_stop_of_a_service_does_not_hide_its_failure(bool hasHost, string expected) =>
+        Assert.Contains(expected, Failures.Of(_ => RunAsync(hasHost, fails: true)), StringComparison.Ordinal);
 
     [Fact]
     public void A_service_that_is_stopped_has_not_failed() => CoyoteTest.Run(static _ => RunAsync(true, fails: false), Failures.Few);

@@ -135,7 +135,8 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         using var effects = new SideEffects((IServiceProvider)forwarder.Host.Services, options, hosts, events);
         using var watch = new RequestWatch(before, (call, owner) => Save(call, owner, before, forwarder.Route));
         Task<WebAnswer> sending = forwarder.SendAsync(watch, () => arrival.Send(message, static () => { }, arrival.ClientLeft));
-        while (await Task.WhenAny(sending, Task.Delay(TurnTimeout)) != sending)
+        await ((Task)sending).WaitAsync(TurnTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!sending.IsCompleted)
         {
             // The request may be waiting for a worker.
             watch.Dispose();

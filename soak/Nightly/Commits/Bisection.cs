@@ -30,7 +30,8 @@ internal sealed class Bisection(SoakFailure failure, ScratchClone clone, TextWri
             while (search.Next() is { } next && (next == 0 || search.Bad >= 0))
             {
                 bool? isBad = await IsBadAsync(commits[next].Split(' ')[0], limit.Token);
-                await output.WriteLineAsync($"  {commits[next]}: {isBad switch { true => "bad", false => "good", _ => _problem }}");
+                string? verdict = isBad switch { true => "bad", false => "good", _ => _problem };
+                await output.WriteLineAsync($"  {commits[next]}: {verdict}", CancellationToken.None);
                 search.Add(next, isBad);
             }
         }

@@ -84,7 +84,7 @@ public sealed class HttpServiceTests
             MemoryExchange visits = await lab.AskAsync(node, "GET", $"/nodes/{ids[0]}/traverse?depth=2&at-least={index}");
             Assert.Equal(
                 [0, 1, 1, 2, 2, 2, 2],
-                visits.Lines[..^1].Select(static line => JsonDocument.Parse(line).RootElement.GetProperty("depth").GetInt32()));
+                visits.Lines[..^1].Select(static line => JsonElement.Parse(line).GetProperty("depth").GetInt32()));
             Assert.Equal(7, End(visits).GetProperty("results").GetInt32());
             Assert.True(End(visits).GetProperty("index").GetUInt64() >= index);
             Assert.Equal(10, (await lab.AskAsync(node, "GET", "/scan?label=many")).Lines.Length);
@@ -356,7 +356,7 @@ public sealed class HttpServiceTests
 
             await scans[0];
             await scans[1];
-            Assert.Equal("stopping", JsonDocument.Parse(slow.Lines[^1]).RootElement.GetProperty("error").GetProperty("code").GetString());
+            Assert.Equal("stopping", JsonElement.Parse(slow.Lines[^1]).GetProperty("error").GetProperty("code").GetString());
             Assert.False(slow.IsCut);
             Assert.True(stalled.IsCut);
         });
@@ -385,7 +385,7 @@ public sealed class HttpServiceTests
         return (answer.Status, answer.Code);
     }
 
-    private static JsonElement End(MemoryExchange stream) => JsonDocument.Parse(stream.Lines[^1]).RootElement.GetProperty("end");
+    private static JsonElement End(MemoryExchange stream) => JsonElement.Parse(stream.Lines[^1]).GetProperty("end");
 
     private static async Task<string> CreateAsync(HttpLab lab, int node, string path, string body)
     {
@@ -409,5 +409,5 @@ public sealed class HttpServiceTests
         return found;
     }
 
-    private static long IndexOf(string change) => JsonDocument.Parse(change).RootElement.GetProperty("index").GetInt64();
+    private static long IndexOf(string change) => JsonElement.Parse(change).GetProperty("index").GetInt64();
 }

@@ -15,7 +15,7 @@ internal sealed class MockedClone : IDisposable
         set -e
         case $1 in
             --list-sdks) cat "$0.sdk" ;;
-            --version) [ -f global.json ] && grep '^10' "$0.sdk" ;;
+            --version) [ -f global.json ] && grep '^11' "$0.sdk" ;;
             build)
                 cat > /dev/null
                 mkdir -p soak/bin/Release/net11.0

@@ -7,5 +7,5 @@ namespace SimGraph.FlakyTests;
 public sealed class Outside
 {
     [Test]
-    public async Task Needs_a_host() => await Dns.GetHostAddressesAsync("example.invalid");
+    public async Task Needs_a_host() => await Dns.GetHostAddressesAsync("payments.example");
 }

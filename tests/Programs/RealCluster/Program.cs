@@ -62,17 +62,17 @@ root.SetAction(async (parsed, cancellationToken) =>
     }
     catch (ArgumentException exception)
     {
-        await Console.Error.WriteLineAsync(exception.Message);
+        await Console.Error.WriteLineAsync(exception.Message, CancellationToken.None);
         return 1;
     }
     catch (ClusterFailureException exception)
     {
-        await Console.Error.WriteLineAsync(exception.Message);
+        await Console.Error.WriteLineAsync(exception.Message, CancellationToken.None);
         return 2;
     }
     catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
     {
-        await Console.Error.WriteLineAsync("interrupted");
+        await Console.Error.WriteLineAsync("interrupted", CancellationToken.None);
         return 130;
     }
 });

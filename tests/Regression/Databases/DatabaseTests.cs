@@ -113,7 +113,7 @@ public sealed class DatabaseTests(DatabaseServers servers)
     [Theory]
     [Slow]
     [InlineData(Provider.SqliteInMemory, "attach ':memory:' as other", "attached database other")]
-    [InlineData(Provider.SqliteInMemory, "alter table item add _rowid_", "hides its rowid")]
+    [InlineData(Provider.SqliteInMemory, "drop table item; create table item (_rowid_, n)", "hides its rowid")]
     [InlineData(Provider.SqliteFile, "create index sorted on item (n collate own)", "no such collation")]
     [InlineData(Provider.PostgreSql, "alter table item add check (n > 1) not valid", "NOT VALID")]
     [InlineData(Provider.MariaDb, "alter table item engine MyISAM", "no transactions")]

@@ -45,7 +45,7 @@ internal sealed class MemoryExchange(string method, string target, string? body 
 
     public string[] Lines => Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    public JsonElement Json => JsonDocument.Parse(Text).RootElement;
+    public JsonElement Json => JsonElement.Parse(Text);
 
     /// <summary>The error code of a problem response; null for other responses.</summary>
     public string? Code => Head?.ContentType == "application/problem+json" ? Json.GetProperty("code").GetString() : null;

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text.Json;
 using Mono.Cecil;
 using SimGraph.Hosting.Patching;
@@ -17,7 +16,6 @@ public sealed class PatchingRefusalTests : IDisposable
     {
         string file = Path.Join(_folder, CoreFile);
         File.Copy(typeof(object).Assembly.Location, file);
-        File.Copy(typeof(ConcurrentDictionary<,>).Assembly.Location, Path.Join(_folder, HashSeedStubs.ConcurrentFile));
         File.Copy(typeof(System.Diagnostics.Activity).Assembly.Location, Path.Join(_folder, ActivityStubs.File));
         File.Copy(typeof(JsonSerializer).Assembly.Location, Path.Join(_folder, OrderPoints.PrecompiledFile));
         byte[] before = File.ReadAllBytes(file);

@@ -102,7 +102,7 @@ public sealed class EscapeReportTests
                 ThreadPool.QueueUserWorkItem(static _ => { }, Here(1));
                 break;
             default:
-                var pipe = new Pipe();
+                var pipe = new Pipe(new PipeOptions(readerScheduler: new GlobalQueue()));
                 Task reader = ReadAsync(pipe.Reader, stop);
                 await pipe.Writer.WriteAsync(new byte[1], stop);
                 await reader;
@@ -120,5 +120,11 @@ public sealed class EscapeReportTests
     {
         _line = line;
         return value;
+    }
+
+    private sealed class GlobalQueue : PipeScheduler
+    {
+        public override void Schedule(Action<object?> action, object? state) =>
+            System.Threading.ThreadPool.UnsafeQueueUserWorkItem(action, state, preferLocal: false);
     }
 }

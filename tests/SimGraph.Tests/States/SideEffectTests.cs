@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.IO.Hashing;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
@@ -56,8 +57,8 @@ public sealed partial class SideEffectTests
     {
         Assert.Contains("Not watched: the static fields and threads of .NET", Search(static _ => { }).Summary);
         Assert.Matches(
-            @"strong-named packages \(the model calls [^)]*Microsoft.Extensions.Primitives",
-            Search(static sold => _ = StringValues.IsNullOrEmpty($"{sold}")).Summary);
+            @"strong-named packages \(the model calls [^)]*System.IO.Hashing",
+            Search(static sold => _ = XxHash3.HashToUInt64([(byte)sold])).Summary);
         Assert.Matches(
             @"by reflection \(SideEffectTests.\w+ can call PropertyInfo.SetValue\)",
             Search(static sold => typeof(Generic<int>).GetProperty("Count")?.SetValue(null, sold)).Summary);

@@ -177,8 +177,8 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
         {
             AuditExportFormat.Csv => AuditExportText.ReadCsv(text),
             AuditExportFormat.Syslog => AuditExportText.ReadSyslog(text),
-            AuditExportFormat.Json => [.. JsonDocument.Parse(text).RootElement.EnumerateArray().Select(AuditExportText.FieldsOf)],
-            _ => [.. AuditExportText.LinesOf(text).Select(static line => AuditExportText.FieldsOf(JsonDocument.Parse(line).RootElement))],
+            AuditExportFormat.Json => [.. JsonElement.Parse(text).EnumerateArray().Select(AuditExportText.FieldsOf)],
+            _ => [.. AuditExportText.LinesOf(text).Select(static line => AuditExportText.FieldsOf(JsonElement.Parse(line)))],
         };
         Require(rows.Count == count, "wrong-export", $"an export as {format} reports {count} events, but has {rows.Count}");
 

@@ -52,10 +52,12 @@ internal static class BlockingSocketDetours
         return error == SocketError.WouldBlock && count > 0 ? SocketError.Success : error;
     }
 
+#pragma warning disable CA1517 // The parameters are those of the replaced method.
     [Replaces(Pal, "SendTo", Where = "Unix")]
     private static SocketError SendTo(
         SafeSocketHandle handle, ReadOnlySpan<byte> bytes, SocketFlags flags, Memory<byte> address, out int count) =>
         SendTo(handle, bytes, flags, (ReadOnlyMemory<byte>)address, out count);
+#pragma warning restore CA1517
 
     [Replaces(Pal, "SendTo", Where = "Unix")]
     private static SocketError SendTo(

@@ -7,7 +7,9 @@ internal static unsafe class ProcessMemory
 {
     private const int ReadCall = 310, WriteCall = 311;
 
+#pragma warning disable CA1517 // The kernel writes to the bytes.
     public static bool TryRead(int process, long address, Span<byte> bytes) => TryCopy(ReadCall, process, address, bytes);
+#pragma warning restore CA1517
 
     public static bool TryWrite(int process, long address, ReadOnlySpan<byte> bytes) => TryCopy(WriteCall, process, address, bytes);
 

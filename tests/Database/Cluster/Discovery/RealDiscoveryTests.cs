@@ -59,7 +59,7 @@ public sealed class RealDiscoveryTests : IDisposable
         await first.StartAsync(Cancellation);
         NetworkAddress[] seeds = [first.Own!.DiscoveryAddress];
         DiscoveryService plain = Create(3, seeds);
-        DiscoveryService foreign = Create(4, seeds, await OpenAsync(stranger.Issue("4")));
+        DiscoveryService foreign = Create(4, seeds, await OpenAsync(stranger.Issue("4", trusted: authority)));
         await plain.StartAsync(Cancellation);
         await log.WhenAsync("Refused");
         await foreign.StartAsync(Cancellation);

@@ -92,7 +92,7 @@ public sealed class AccessTests
             MemoryExchange log = await SendAsync(lab, "GET", "/audit", "Bearer operate-token");
             Assert.Equal(
                 [("owner-of-write", "begun"), ("owner-of-write", "success"), ("owner-of-read", "denied"), ("tester", "denied")],
-                log.Lines.Select(static line => System.Text.Json.JsonDocument.Parse(line).RootElement)
+                log.Lines.Select(static line => System.Text.Json.JsonElement.Parse(line))
                     .Select(static line => (line.GetProperty("actor").GetString()!, line.GetProperty("outcome").GetString()!)));
             Assert.Contains("\"client\":\"tester\"", log.Lines[0], StringComparison.Ordinal);
         },

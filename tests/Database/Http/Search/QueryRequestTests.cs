@@ -149,7 +149,7 @@ public sealed class QueryRequestTests
             var slow = new MemoryExchange("POST", "/query", """{"nodes":{"label":"a"}}""");
             await lab.Services[0].ServeAsync(slow.Slowly(lab.Platforms[0], TimeSpan.FromMilliseconds(500)));
             Assert.Equal(200, slow.Status);
-            JsonElement last = JsonDocument.Parse(slow.Lines[^1]).RootElement;
+            JsonElement last = JsonElement.Parse(slow.Lines[^1]);
             Assert.Equal("time-limit", last.GetProperty("error").GetProperty("code").GetString());
         });
 
@@ -160,7 +160,7 @@ public sealed class QueryRequestTests
         ulong index = ulong.Parse(nodes[0], System.Globalization.CultureInfo.InvariantCulture) / 4096;
         MemoryExchange answer = await lab.AskAsync(2, "POST", $"/query?at-least={index}", """{"nodes":{"label":"a"},"count":true}""");
         Assert.Equal("{\"count\":3}", answer.Lines[0]);
-        Assert.True(JsonDocument.Parse(answer.Lines[1]).RootElement.GetProperty("end").GetProperty("index").GetUInt64() >= index);
+        Assert.True(JsonElement.Parse(answer.Lines[1]).GetProperty("end").GetProperty("index").GetUInt64() >= index);
         Assert.Equal(string.Empty, (await lab.AskAsync(2, "GET", "/audit")).Text);
     });
 
@@ -173,7 +173,7 @@ public sealed class QueryRequestTests
         }
 
         MemoryExchange answer = await lab.AskAsync(1, "POST", "/query", """{"nodes":{},"nearest":{"property":"v","to":[1,0]}}""");
-        Assert.Equal(["[1,0.1]", "[2,2]", "[0,1]"], answer.Lines[..^1].Select(static line => JsonDocument.Parse(line).RootElement
+        Assert.Equal(["[1,0.1]", "[2,2]", "[0,1]"], answer.Lines[..^1].Select(static line => JsonElement.Parse(line)
             .GetProperty("properties").GetProperty("v").GetProperty("vector").GetRawText()));
         Assert.EndsWith(",\"distance\":1}", answer.Lines[2], StringComparison.Ordinal);
     });

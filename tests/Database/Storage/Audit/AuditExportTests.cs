@@ -44,11 +44,10 @@ public sealed class AuditExportTests
         string lines = Encoding.UTF8.GetString(disk.Get(AuditSample.PathOf(1)));
         Assert.Equal(lines, await ExportAsync(log, AuditExportFormat.JsonLines));
         string json = await ExportAsync(log, AuditExportFormat.Json);
-        Assert.Equal(401, JsonDocument.Parse(json).RootElement.GetArrayLength());
+        Assert.Equal(401, JsonElement.Parse(json).GetArrayLength());
         Assert.Equal("[\n" + lines.TrimEnd('\n').Replace("\n", ",\n", StringComparison.Ordinal) + "\n]\n", json);
         Assert.Equal(
-            199, JsonDocument.Parse(await ExportAsync(log, AuditExportFormat.Json, new AuditFilter { After = 202 }))
-                .RootElement.GetArrayLength());
+            199, JsonElement.Parse(await ExportAsync(log, AuditExportFormat.Json, new AuditFilter { After = 202 })).GetArrayLength());
     }
 
     [Fact]
@@ -83,7 +82,7 @@ public sealed class AuditExportTests
         Assert.Equal(
             ["1", "2026-11-23T03:00:00.0000000Z", "critical", "'" + Nasty.Actor, Nasty.Action, "'" + Nasty.Resource, "denied"],
             rows[1][..7]);
-        Assert.Equal(Nasty.Details["k \"]"], JsonDocument.Parse(rows[1][7]).RootElement.GetProperty("k \"]").GetString());
+        Assert.Equal(Nasty.Details["k \"]"], JsonElement.Parse(rows[1][7]).GetProperty("k \"]").GetString());
         Assert.Equal([new string('0', 64), position.Hash], rows[1][8..]);
     }
 

@@ -55,7 +55,7 @@ public sealed class AuditLogTests
         {
             byte[] bytes = Encoding.UTF8.GetBytes(line);
             string hash = Convert.ToHexStringLower(SHA256.HashData(bytes.AsSpan(..^75)));
-            JsonElement json = JsonDocument.Parse(line).RootElement;
+            JsonElement json = JsonElement.Parse(line);
             Assert.Equal(hash, json.GetProperty("hash").GetString());
             Assert.Equal(previous, json.GetProperty("previous").GetString());
             previous = hash;

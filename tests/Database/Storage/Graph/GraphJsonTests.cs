@@ -55,7 +55,7 @@ public sealed class GraphJsonTests
         "property 'a': 1e400 ", Assert.Throws<FormatException>(() => GraphJson.ReadProperties(Parse("""{"b":1,"a":1e400}"""))).Message,
         StringComparison.Ordinal);
 
-    private static JsonElement Parse(string json) => JsonDocument.Parse(json).RootElement;
+    private static JsonElement Parse(string json) => JsonElement.Parse(json);
 
     private static string Write(PropertyValue value)
     {

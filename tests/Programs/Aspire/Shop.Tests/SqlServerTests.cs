@@ -7,7 +7,7 @@ public sealed class SqlServerTests
     public void Needs_localhost() => AssertOpens("localhost");
 
     [Fact]
-    public void Needs_a_host() => AssertOpens("sql.invalid");
+    public void Needs_a_host() => AssertOpens("sql.example");
 
     [Fact]
     public void Needs_LocalDB() => AssertOpens(@"(localdb)\shop");

@@ -45,7 +45,7 @@ public sealed class Office(ClubDb db, IHttpClientFactory clients)
     {
         try
         {
-            using var start = new HttpRequestMessage(HttpMethod.Post, "http://runner.invalid/runs");
+            using var start = new HttpRequestMessage(HttpMethod.Post, "http://runner.example/runs");
             start.Headers.Add("Idempotency-Key", "job-1");
             (await clients.CreateClient().SendAsync(start)).EnsureSuccessStatusCode();
         }
@@ -62,7 +62,7 @@ public sealed class Office(ClubDb db, IHttpClientFactory clients)
     private async Task FinishAsync()
     {
         await db.Database.ExecuteSqlAsync($"UPDATE jobs SET state = 'done' WHERE id = 2");
-        (await clients.CreateClient().PostAsync("http://runner.invalid/runs", content: null)).EnsureSuccessStatusCode();
+        (await clients.CreateClient().PostAsync("http://runner.example/runs", content: null)).EnsureSuccessStatusCode();
     }
 
     // Bug: two overlapping requests both find the code unused.

@@ -84,7 +84,7 @@ public sealed class ShopTests
         same.Database.SetConnectionString("Server=tcp:localhost,1433;Database=both;Encrypt=False");
         Assert.Equal([1, 100, 105], same.Set<Note>().Select(one => one.Id).ToArray().Order());
 
-        using var other = new Notes(options => options.UseSqlServer("Server=other.invalid;Database=Both")
+        using var other = new Notes(options => options.UseSqlServer("Server=other.example;Database=Both")
             .UseSqlServer(server => server.EnableRetryOnFailure(2)));
         Assert.True(other.Database.EnsureCreated());
         Assert.Equal(2, ((ExecutionStrategy)other.Database.CreateExecutionStrategy()).MaxRetryCount);

@@ -86,7 +86,7 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
             return null;
         }
 
-        JsonElement last = JsonDocument.Parse(body).RootElement.GetProperty("operations").EnumerateArray().Last();
+        JsonElement last = JsonElement.Parse(body).GetProperty("operations").EnumerateArray().Last();
         return last.TryGetProperty("set-node-property", out JsonElement mark)
             ? (mark.GetProperty("node").GetString()!, mark.GetProperty("value").GetInt64()) : null;
     }

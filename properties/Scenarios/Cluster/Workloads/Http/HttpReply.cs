@@ -13,7 +13,7 @@ internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsC
     public ulong Index { get; init; }
 
     /// <summary>The body of a non-streamed response.</summary>
-    public JsonElement Json => JsonDocument.Parse(Text).RootElement;
+    public JsonElement Json => JsonElement.Parse(Text);
 
     /// <summary>The body of a streamed response.</summary>
     public JsonElement[] Lines =>

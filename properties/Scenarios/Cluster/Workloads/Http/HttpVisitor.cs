@@ -250,7 +250,7 @@ internal sealed class HttpVisitor(
         }
     }
 
-    private static JsonElement Parse(string line) => JsonDocument.Parse(line).RootElement;
+    private static JsonElement Parse(string line) => JsonElement.Parse(line);
 
     /// <summary>The log entry that created a node.</summary>
     public static ulong EntryOf(string node) => ulong.Parse(node, System.Globalization.CultureInfo.InvariantCulture) / 4096;

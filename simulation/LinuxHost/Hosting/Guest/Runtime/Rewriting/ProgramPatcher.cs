@@ -97,7 +97,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     private bool GetsResets(string path) => ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
 
-    private static bool UsesRuntimeAsync(MetadataReader metadata) => metadata.MethodDefinitions.Any(
+    private static bool HasRuntimeAsyncMethod(MetadataReader metadata) => metadata.MethodDefinitions.Any(
         method => metadata.GetMethodDefinition(method).ImplAttributes.HasFlag(System.Reflection.MethodImplAttributes.Async));
 
     private static bool HasNativeCallOrFinalizer(MetadataReader metadata) => metadata.GetTableRowCount(TableIndex.ModuleRef) > 0
@@ -111,7 +111,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             using var image = new PEReader(File.OpenRead(path));
             return image.HasMetadata && (GetsSwitchPoints(path) || GetsOwnerPoints(path)
                 || HasNativeCallOrFinalizer(image.GetMetadataReader())
-                || (Own.Contains(path) && UsesRuntimeAsync(image.GetMetadataReader())));
+                || (Own.Contains(path) && HasRuntimeAsyncMethod(image.GetMetadataReader())));
         }
         catch (BadImageFormatException)
         {
