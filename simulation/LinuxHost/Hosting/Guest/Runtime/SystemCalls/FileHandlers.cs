@@ -85,8 +85,7 @@ internal static unsafe partial class FileHandlers
         return 0;
     }
 
-    // The native library of .NET 10.0.12 returns 1 on failure, which the framework mistakes for success. A hosted program must see the same
-    // behavior, so a failure returns the result of a real call that fails.
+    // The result of a failure has differed between versions of the native library, so it comes from a real call that fails.
     public static int FSync(nint descriptor, ref bool real) => FlushDescriptor(descriptor, ref real) == 0 ? 0 : RealFSync(-1);
 
     internal static int FlushDescriptor(nint descriptor, ref bool real)
