@@ -36,7 +36,7 @@ public sealed class SoundLeftovers
     [Test]
     public async Task Expects_an_unknown_host()
     {
-        Exception? failure = await Dns.GetHostAddressesAsync("payments.example").ContinueWith(static task => task.Exception?.InnerException);
+        Exception? failure = await Dns.GetHostAddressesAsync("pay.example").ContinueWith(static task => task.Exception?.InnerException);
         Expect.True(failure is SocketException);
     }
 

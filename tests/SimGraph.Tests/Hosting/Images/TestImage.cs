@@ -86,7 +86,8 @@ internal sealed record TestImage(params byte[][] Layers)
         files["index.json"] = Json(new { manifests = new[] { new { digest = Add(Json(new { manifests })), annotations } } });
         if (hasDockerManifest)
         {
-            files["manifest.json"] = Json(new[] { new { Config = PathOf(Configuration), Layers = Layers.Select(Compress).Select(PathOf) } });
+            files["manifest.json"] =
+                Json(new[] { new { Config = PathOf(Configuration), Layers = Layers.Select(Compress).Select(PathOf) } });
         }
 
         return Tar(files.Select(static file => FileEntry($"./{file.Key}", file.Value)));
