@@ -61,7 +61,7 @@ internal sealed class ModelTranslation(StandInReports reports) : IConventionSetP
     {
         foreach (IMutableIndex index in entity.GetDeclaredIndexes().Where(static one => one.IsUnique))
         {
-            if (index.FindAnnotation(RelationalAnnotationNames.Filter) is not null && index.Properties.Any(static one => one.IsNullable))
+            if (index.FindAnnotation(RelationalAnnotationNames.Filter) is not null && HasNullableColumn(index))
             {
                 index[SchemaGenerator.NullsDistinct] = false;
             }
@@ -123,4 +123,9 @@ internal sealed class ModelTranslation(StandInReports reports) : IConventionSetP
             reports.Omitted($"the trigger {trigger.ModelName}", [table]);
         }
     }
+
+    // The type of Properties has changed in EF Core 11, so a direct call would fit only some versions.
+    private static bool HasNullableColumn(IMutableIndex index) =>
+        ((IEnumerable<object>)typeof(IMutableIndex).GetProperty(nameof(index.Properties))!.GetValue(index)!)
+        .OfType<IReadOnlyProperty>().Any(static one => one.IsNullable);
 }
