@@ -10,8 +10,6 @@ namespace SimGraph.Hosting.Guest.Runtime.Threads;
 /// </summary>
 internal sealed class NamedMutexes
 {
-    /// <summary>The value of <c>--allow</c> that selects real named mutexes.</summary>
-    private const string Call = "NamedMutex";
     private const string Global = @"Global\", Local = @"Local\";
     private const int NameLengthMax = 255;
 
@@ -26,7 +24,7 @@ internal sealed class NamedMutexes
     /// <param name="creation">1 creates a missing mutex and takes it, 0 only creates it, and -1 does not create it.</param>
     public static object? Answer(object? subject, int isOfUser, int creation)
     {
-        if (subject is not string name || Caller.Process is not { } process || process.AllowedCalls.Contains(Call))
+        if (subject is not string name || Caller.Process is not { } process)
         {
             return null;
         }
