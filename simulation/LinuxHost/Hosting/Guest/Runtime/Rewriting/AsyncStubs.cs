@@ -7,7 +7,7 @@
 //                                                          class <StopAsync>d__0 { static async Task MoveNext(@this, token) { code } }
 //
 // The framework and packages are not split; their merged methods are read from the runtime's continuations. The separation relies on how
-// the JIT compiler matches an await, so .ci/checks/runtime-async compares the findings of both kinds of build. Generating real state
+// the JIT compiler matches an await, so .ci/checks/runtime-async expects the findings of an ordinary build. Generating real state
 // machines is a compiler's job, and would test other code than the user ships. Hooks inside the async method would never see its own task,
 // and leaving the tasks merged would need a second form of each check.
 
