@@ -46,6 +46,15 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void The_caches_of_the_JSON_library_do_not_advance_the_clock()
+    {
+        using WarmPool pool = WarmPool.Unchecked();
+        HostedScenario warm = ScenarioOf(pool, $"m={Programs} json");
+
+        Assert.Equal(Run(warm, seed: 1).Hash, Run(warm, seed: 1).Hash);
+    }
+
+    [Fact]
     public void A_difference_is_reported_with_its_first_event_and_both_stacks()
     {
         var reports = new List<string>();

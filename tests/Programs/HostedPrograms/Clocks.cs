@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.InteropServices;
+using System.Text.Json;
 
 namespace SimGraph.HostedPrograms;
 
@@ -66,6 +67,15 @@ internal static partial class Clocks
             Console.WriteLine(watch.Elapsed.Seconds);
         }
 
+        return 0;
+    }
+
+    /// <summary>Prints the ticks that a serialization takes. Only the first one in a real process fills the caches of the library.</summary>
+    public static int MeasureSerialization()
+    {
+        var watch = Stopwatch.StartNew();
+        string text = JsonSerializer.Serialize(new TimeSpecification(1, 2));
+        Console.WriteLine($"{text} in {watch.Elapsed.Ticks} ticks");
         return 0;
     }
 

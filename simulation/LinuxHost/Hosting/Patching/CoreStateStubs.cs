@@ -26,7 +26,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public const string OpenMutex = "OpenMutex";
     public const string HidesFrame = "HidesFrame";
     public const string HideMembers = "HideMembers";
-    public const string ReadDate = "ReadDate";
+    public const string ReadClock = "ReadClock";
     public const string AllocatedBytes = "AllocatedBytes";
 
     /// <summary>An unassigned bit, which marks a static field that was read-only before it became resettable.</summary>
@@ -50,7 +50,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public static IEnumerable<string> Pointers =>
     [
         ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer,
-        MemoryHook.Pointer, ReadDate, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table, UseInstance,
+        MemoryHook.Pointer, ReadClock, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table, UseInstance,
     ];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
@@ -68,7 +68,8 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchStackTraces();
             PatchReflection();
             PatchAllocationCounters();
-            PatchDate();
+            PatchClock(Find("System.DateTime", "get_UtcNow"));
+            PatchClock(Find("System.Diagnostics.Stopwatch", "GetTimestamp"));
             PatchDynamicMethods();
             new CollectorStubs(core, hook).PatchCore();
             new OrderPoints(core, new MemoryHook(core, hook)).PatchCore();
@@ -285,11 +286,10 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         Answer(ofProcess, AllocatedBytes, [Instruction.Create(OpCodes.Ldnull), Instruction.Create(OpCodes.Ldc_I4_1)], numbers: 1);
     }
 
-    /// <summary>The simulator receives the assembly that calls <see cref="DateTime.UtcNow"/>.</summary>
-    private void PatchDate()
+    /// <summary>The simulator receives the assembly that reads a precise clock with this method.</summary>
+    private void PatchClock(MethodDefinition now)
     {
         const int LookForMyCaller = 1;
-        MethodDefinition now = Find("System.DateTime", "get_UtcNow");
         MethodDefinition findCaller = Find("System.Reflection.Assembly", "GetExecutingAssembly", "StackCrawlMark&");
         var mark = new VariableDefinition(findCaller.Parameters[0].ParameterType.GetElementType());
         now.Body.Variables.Add(mark);
@@ -299,7 +299,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             Instruction.Create(OpCodes.Ldc_I4, LookForMyCaller), Instruction.Create(OpCodes.Stloc, mark),
             Instruction.Create(OpCodes.Ldloca, mark), .. Call(findCaller),
         ];
-        Notify(now, ReadDate, caller);
+        Notify(now, ReadClock, caller);
     }
 
     /// <summary>The simulator replaces the array that the callee returns, or without a callee, that of the method.</summary>

@@ -1,6 +1,4 @@
 using Mono.Cecil;
-using Mono.Cecil.Cil;
-using Mono.Cecil.Rocks;
 using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Patching;
@@ -31,7 +29,6 @@ internal static class FrameworkPatcher
         var unused = handlers.Names.ToHashSet();
         Dictionary<string, ModuleDefinition> changed = new() { [ActivityStubs.File] = activities };
         OrderPoints.PatchFramework(changed[OrderPoints.PrecompiledFile] = framework.Read(OrderPoints.PrecompiledFile), hook);
-        RemoveFirstClockReading(changed[OrderPoints.PrecompiledFile]);
         foreach (string file in framework.Assemblies)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -49,19 +46,6 @@ internal static class FrameworkPatcher
         }
 
         return [.. changed.Select(pair => framework.Replace(pair.Value, pair.Key))];
-    }
-
-    // Reading the clock advances it. The JSON library creates this cache once, so only the first run of a warm process would do that.
-    private static void RemoveFirstClockReading(ModuleDefinition json)
-    {
-        TypeDefinition? cache = json.GetType("System.Text.Json.Serialization.Metadata.ReflectionEmitCachingMemberAccessor/Cache`1");
-        foreach (Instruction call in cache?.GetConstructors().SelectMany(static one => one.Body.Instructions) ?? [])
-        {
-            if (call.Operand is MethodReference { Name: "GetTimestamp" })
-            {
-                (call.OpCode, call.Operand) = (OpCodes.Ldc_I8, 0L);
-            }
-        }
     }
 
     /// <summary>Returns null unless the assembly calls the framework's native libraries.</summary>

@@ -19,7 +19,7 @@ internal static unsafe class CoreStateCalls
         _ = AnswerCollector(CollectorCall.ReferWeakly, null, null);
         _ = AddedMembers.Hide(Type.EmptyTypes);
         _ = CountAllocations(false);
-        _ = ReadDate(null);
+        _ = ReadClock(null);
         Set(CoreStateStubs.HashCode, (delegate*<object?, int>)&HashCodeOf);
         Set(CoreStateStubs.ThreadId, (delegate*<object, int>)&ThreadIdOf);
         Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);
@@ -32,7 +32,7 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.HidesFrame, (delegate*<object, bool>)&HidesFrame);
         Set(CoreStateStubs.HideMembers, (delegate*<object, object>)&AddedMembers.Hide);
         Set(CollectorStubs.Pointer, (delegate*<CollectorCall, object?, object?, bool>)&AnswerCollector);
-        Set(CoreStateStubs.ReadDate, (delegate*<Assembly?, bool>)&ReadDate);
+        Set(CoreStateStubs.ReadClock, (delegate*<Assembly?, bool>)&ReadClock);
         Set(CoreStateStubs.AllocatedBytes, (delegate*<object?, int, long>)&AllocatedBytes);
         Set(SystemCallStubs.CountAllocations, (delegate*<bool, bool>)&CountAllocations);
     }
@@ -70,7 +70,7 @@ internal static unsafe class CoreStateCalls
     }
 
     // System.Text.Json dates the entries of a cache that survives in a warm process, so the number of its readings varies.
-    private static bool ReadDate(Assembly? caller)
+    private static bool ReadClock(Assembly? caller)
     {
         using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();
         return Caller.Process is not null
