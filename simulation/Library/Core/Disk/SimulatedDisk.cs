@@ -1,6 +1,6 @@
 // The disk of one machine. It outlives the machine's processes: a crash keeps all written data, while power loss keeps the flushed data and
 // whatever else the run's choices select. Every call takes virtual time and takes effect when it completes. Every fault is counted by kind
-// and traced; it is either a choice of the run or requested by the scenario (FailNext and the other members below).
+// and traced; it is either a choice of the run or requested by the scenario (FailNext and the like).
 // docs/reference/fault-model.md describes the model and its limits.
 // It follows Pillai et al., OSDI 2014 (file systems after crashes); Rebello et al., ATC 2020 (failed flushes); Alagappan et al., FAST 2018
 // (recovery in consensus); and Bairavasundaram et al., FAST 2008 (damaged data).
@@ -88,34 +88,6 @@ public sealed partial class SimulatedDisk : MachineDevice
     /// <summary>Makes a choice of the run for this machine. A bound of 1 consumes no choice.</summary>
     internal DiskChooser Choose { get; }
 
-    /// <summary>Injects the fault into the next operations that are eligible for it.</summary>
-    public void FailNext(DiskFaultKind kind, int count = 1) => _requests.AddNext(kind, count);
-
-    /// <summary>Injects the fault into the <paramref name="nth"/> eligible operation, counted from the start of the run.</summary>
-    public void FailAt(DiskFaultKind kind, long nth) => _requests.SetAt(kind, nth);
-
-    /// <summary>Injects the fault into every eligible operation until <see cref="Heal"/> is called.</summary>
-    public void FailFromNowOn(DiskFaultKind kind) => _requests.SetAlways(kind);
-
-    /// <summary>Fails the most recently started call with an I/O error. Does nothing if no call is in flight.</summary>
-    public void FailLatestCall() => _inFlight.Latest?.MustFail = true;
-
-    /// <summary>Delays only the most recently started call. Does nothing if no call is in flight.</summary>
-    public void DelayLatestCall(TimeSpan time)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
-        if (_inFlight.Latest is { } call)
-        {
-            long duration = _world.Scheduler.TakeBack(call) + time.Ticks;
-            call.Process!.Disturbances.NoteDelay(duration);
-            _world.Scheduler.Schedule(call, duration);
-            Report(DiskFaultKind.Stall, call.Path);
-        }
-    }
-
-    /// <summary>Returns how many operations so far were eligible for this fault.</summary>
-    public long OpportunitiesOf(DiskFaultKind kind) => _requests.OpportunitiesOf(kind);
-
     /// <summary>Captures the current disk state and the calls in flight. Later changes do not affect the snapshot.</summary>
     internal DiskSnapshot TakeSnapshot()
     {
@@ -140,61 +112,6 @@ public sealed partial class SimulatedDisk : MachineDevice
         Exchange(snapshot.Image.Fork(out _));
     }
 
-    /// <summary>Fails every operation that needs space for the given time. Zero ends the condition.</summary>
-    public void FillFor(TimeSpan time)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
-        _fullUntilTicks = _world.Scheduler.NowTicks + time.Ticks;
-        Image.IsFull = IsFull;
-        if (IsFull)
-        {
-            Report(DiskFaultKind.Full, string.Empty);
-        }
-    }
-
-    /// <summary>Stalls every operation that starts within the given time, until that time has elapsed.</summary>
-    public void StallFor(TimeSpan time)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(time, TimeSpan.Zero);
-        _stalls.Add(_world.Scheduler.NowTicks + time.Ticks);
-        Report(DiskFaultKind.Stall, string.Empty);
-    }
-
-    /// <summary>Stalls operations on a folder and its contents for the given time. Only one folder can be stalled at a time.</summary>
-    public void StallFor(TimeSpan time, string folder)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(time, TimeSpan.Zero);
-        ArgumentException.ThrowIfNullOrEmpty(folder);
-        _stalls.Add(_world.Scheduler.NowTicks + time.Ticks, folder);
-        Report(DiskFaultKind.Stall, folder);
-    }
-
-    /// <summary>
-    /// Cancels all pending fault requests, ends ongoing faults and turns off random ones. Lost and corrupted bytes are not restored.
-    /// </summary>
-    public void Heal()
-    {
-        _requests.Clear();
-        _inFlight.All.ForEach(static call => call.MustFail = false);
-        _fullUntilTicks = 0;
-        _stalls.Clear();
-        Image.IsFull = false;
-        Faults = Faults.WithoutFaults();
-    }
-
-    /// <summary>Flips a bit in a file's durable bytes. Returns false if there is no such file, or the byte is not durable.</summary>
-    public bool FlipBit(string path, long offset, int bit)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(offset);
-        bool flipped = Image.Find(path)?.FlipBit(offset, bit) ?? false;
-        if (flipped)
-        {
-            Report(DiskFaultKind.BitRot, path);
-        }
-
-        return flipped;
-    }
-
     /// <summary>Paths of all files, in ordinal order within each folder.</summary>
     public IReadOnlyList<string> Files() => Image.Files().ConvertAll(static file => file.Path);
 
@@ -210,13 +127,6 @@ public sealed partial class SimulatedDisk : MachineDevice
         inode.Visible.Read(0, bytes);
         return bytes;
     }
-
-    internal void StopFailing(DiskFaultKind kind) => _requests.ClearAlways(kind);
-
-    internal void CancelNext(DiskFaultKind kind) => _requests.ClearNext(kind);
-
-    /// <summary>Ends all stalls early. Unlike <see cref="Heal"/>, this also completes the calls that are stalled already.</summary>
-    internal void EndStalls() => _stalls.End(_inFlight.InOrder(), _world.Scheduler);
 
     internal IDisk OpenFor(Incarnation process) => new ProcessDisk(this, process);
 

@@ -261,12 +261,34 @@ public sealed class AuditDamageTests
         await log.AssertSoundAsync(firstLost - 1);
     }
 
-    [Fact]
-    public void After_a_power_loss_an_idle_log_notices_damage_to_its_last_batch()
-    {
-        DamageAfterPowerLoss(losesLines: false);
-        DamageAfterPowerLoss(losesLines: true);
-    }
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void After_a_power_loss_an_idle_log_notices_damage_to_its_last_batch(bool losesLines) => Assert.Null(Worlds.Run(
+        seed: 1,
+        async (world, harness) =>
+        {
+            Machine machine = world.AddMachine("m", new MachineOptions());
+            machine.Boot(static async (platform, stop) =>
+            {
+                await using var scope = new TaskScope(platform.Tasks, "test");
+                AuditLog log = await AuditLog.OpenAsync(platform, scope, Options, stop);
+                await log.AppendAsync(AuditSample.Event(1), stop);
+                await Worlds.UntilStoppedAsync(stop);
+            });
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(15), CancellationToken.None);
+            machine.PowerLoss();
+            await machine.Boot(async (platform, stop) =>
+            {
+                await using (IFile file = await platform.Disk.OpenAsync(AuditSample.PathOf(1), FileOpenMode.Existing, stop))
+                {
+                    await (losesLines ? file.SetLengthAsync(0, stop) : file.WriteAsync(20, new byte[1], stop));
+                }
+
+                await using var scope = new TaskScope(platform.Tasks, "test");
+                await Assert.ThrowsAsync<AuditCorruptException>(() => AuditLog.OpenAsync(platform, scope, Options, stop));
+            }).Exited;
+        }).Violation);
 
     [Fact]
     public async Task A_damaged_line_ends_queries_and_exports_with_an_error()
@@ -372,30 +394,4 @@ public sealed class AuditDamageTests
 
         Assert.Equal(0, disk.OpenFiles);
     }
-
-    private static void DamageAfterPowerLoss(bool losesLines) => Assert.Null(Worlds.Run(
-        seed: 1,
-        async (world, harness) =>
-        {
-            Machine machine = world.AddMachine("m", new MachineOptions());
-            machine.Boot(static async (platform, stop) =>
-            {
-                await using var scope = new TaskScope(platform.Tasks, "test");
-                AuditLog log = await AuditLog.OpenAsync(platform, scope, Options, stop);
-                await log.AppendAsync(AuditSample.Event(1), stop);
-                await Worlds.UntilStoppedAsync(stop);
-            });
-            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(15), CancellationToken.None);
-            machine.PowerLoss();
-            await machine.Boot(async (platform, stop) =>
-            {
-                await using (IFile file = await platform.Disk.OpenAsync(AuditSample.PathOf(1), FileOpenMode.Existing, stop))
-                {
-                    await (losesLines ? file.SetLengthAsync(0, stop) : file.WriteAsync(20, new byte[1], stop));
-                }
-
-                await using var scope = new TaskScope(platform.Tasks, "test");
-                await Assert.ThrowsAsync<AuditCorruptException>(() => AuditLog.OpenAsync(platform, scope, Options, stop));
-            }).Exited;
-        }).Violation);
 }
