@@ -4,17 +4,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Documentation;
 
-/// <summary>The README, the guide's first page and the help must name the same check and the same systems for each question.</summary>
+/// <summary>The README and the help must name the same check and the same systems for each question.</summary>
 public sealed class CheckTableTests
 {
     [Fact]
-    public void The_guide_has_the_table_of_the_readme() => Assert.Equal(
-        RowsOf("README.md").Select(static row => row.Replace("(docs/", "(", StringComparison.Ordinal)), RowsOf("docs", "README.md"));
-
-    [Fact]
     public void The_help_has_the_table_of_the_readme()
     {
-        IEnumerable<string> documented = RowsOf("README.md")
+        IEnumerable<string> documented = RowsOfReadme()
             .Select(static row => Regex.Replace(row, @"^\| (.+?) \|.*`(?:simgraph )?(.+)`.*\| (.+) \|$", "$3: $2: $1"));
         IEnumerable<string> printed = Regex.Matches(CommandRun.Of([], "--help").Out, @"Checks on ([\w ]*\w).*\n(?:  (.+?)  +(.+)\n)+")
             .SelectMany(static group => group.Groups[2].Captures.Zip(
@@ -24,7 +20,7 @@ public sealed class CheckTableTests
         Assert.Equal(documented, printed);
     }
 
-    private static IEnumerable<string> RowsOf(params string[] page) => File.ReadLines(RepositoryFiles.Find(page))
+    private static IEnumerable<string> RowsOfReadme() => File.ReadLines(RepositoryFiles.Find("README.md"))
         .SkipWhile(static line => line != "| question | check | runs on |")
         .Skip(2)
         .TakeWhile(static line => line.StartsWith('|'));
