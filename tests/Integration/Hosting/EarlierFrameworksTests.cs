@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
@@ -31,7 +32,14 @@ public sealed class EarlierFrameworksTests(PatchingFixture fixture)
         Assert.Equal(await File.ReadAllLinesAsync(Path.Join(project, "expected.txt"), cancellation), lines);
 
         string program = $"{project}/bin/Release/net8.0/Net8Program.dll";
-        Assert.Null(new EarlierFrameworks(Path.GetDirectoryName(fixture.Runtime.Dotnet)!).FallbackOf(program));
+        string runtime = Path.GetDirectoryName(fixture.Runtime.Dotnet)!;
+        Assert.Null(new EarlierFrameworks(runtime).FallbackOf(program));
         Assert.Equal("install the runtime Microsoft.NETCore.App 8", new EarlierFrameworks(runtime: project).FallbackOf(program)?.Remedy);
+
+        string core = Assert.Single(Directory.GetDirectories(Path.Join(runtime, "shared", InstalledRuntime.Core)));
+        string earlier = new EarlierFrameworks(runtime).FoldersOf(program)[0];
+        var patcher = new ProgramPatcher(core, earlier);
+        Assert.NotNull(patcher.Patch(Path.Join(earlier, JsonClock.File)));
+        Assert.False(patcher.MayChange(Path.Join(core, JsonClock.File), isFramework: true));
     }
 }

@@ -46,7 +46,7 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void The_caches_of_the_JSON_library_do_not_advance_the_clock()
+    public void The_JSON_library_does_not_advance_the_clock_but_the_objects_that_it_creates_do()
     {
         using WarmPool pool = WarmPool.Unchecked();
         HostedScenario warm = ScenarioOf(pool, $"m={Programs} json");

@@ -70,13 +70,17 @@ internal static partial class Clocks
         return 0;
     }
 
-    /// <summary>Prints the ticks that a serialization takes. Only the first one in a real process fills the caches of the library.</summary>
-    public static int MeasureSerialization()
+    /// <summary>
+    /// Prints the ticks that reading some JSON takes, for which only the first run of a real process fills the library's caches. Fails if
+    /// two of the objects have the same time.
+    /// </summary>
+    public static int MeasureJson()
     {
         var watch = Stopwatch.StartNew();
-        string text = JsonSerializer.Serialize(new TimeSpecification(1, 2));
-        Console.WriteLine($"{text} in {watch.Elapsed.Ticks} ticks");
-        return 0;
+        Dated[] objects = JsonSerializer.Deserialize<Dated[]>("[{}, {}, {}]")!;
+        Console.WriteLine($"{watch.Elapsed.Ticks} ticks");
+        long[] times = [.. objects.SelectMany(static one => (long[])[one.Timestamp, one.Created.Ticks])];
+        return times.Length - times.Distinct().Count();
     }
 
     private static double Read(int clock) => ReadTime(clock, out TimeSpecification time) == 0
@@ -86,6 +90,13 @@ internal static partial class Clocks
     private static partial int ReadTime(int clock, out TimeSpecification time);
 
     private readonly record struct TimeSpecification(long Seconds, long Nanoseconds);
+
+    public sealed class Dated
+    {
+        public long Timestamp { get; } = Stopwatch.GetTimestamp();
+
+        public DateTime Created { get; } = DateTime.UtcNow;
+    }
 
     /// <summary>Prints the times that the runtime keeps for this process's timers. None may come from the real clock.</summary>
     public static async Task<int> DescribeTimerQueueAsync()

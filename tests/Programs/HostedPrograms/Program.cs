@@ -32,7 +32,7 @@ return args[0] switch
     "udp-send" => Datagrams.SendNumbers(args[1]),
     "seconds" => Clocks.MeasureSeconds(),
     "timer-queue" => await Clocks.DescribeTimerQueueAsync(),
-    "json" => Clocks.MeasureSerialization(),
+    "json" => Clocks.MeasureJson(),
     "sleep" => Clocks.MeasureSleep(),
     "files" => Files.WriteAndRead(args[1]),
     "threads" => Threads.Count(),

@@ -26,7 +26,6 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public const string OpenMutex = "OpenMutex";
     public const string HidesFrame = "HidesFrame";
     public const string HideMembers = "HideMembers";
-    public const string ReadClock = "ReadClock";
     public const string AllocatedBytes = "AllocatedBytes";
 
     /// <summary>An unassigned bit, which marks a static field that was read-only before it became resettable.</summary>
@@ -50,7 +49,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public static IEnumerable<string> Pointers =>
     [
         ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer,
-        MemoryHook.Pointer, ReadClock, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table, UseInstance,
+        MemoryHook.Pointer, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table, UseInstance,
     ];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
@@ -68,8 +67,6 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchStackTraces();
             PatchReflection();
             PatchAllocationCounters();
-            PatchClock(Find("System.DateTime", "get_UtcNow"));
-            PatchClock(Find("System.Diagnostics.Stopwatch", "GetTimestamp"));
             PatchDynamicMethods();
             new CollectorStubs(core, hook).PatchCore();
             new OrderPoints(core, new MemoryHook(core, hook)).PatchCore();
@@ -284,22 +281,6 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         MethodDefinition ofProcess = Find("System.GC", nameof(GC.GetTotalAllocatedBytes), "Boolean");
         Answer(ofThread, AllocatedBytes, [Instruction.Create(OpCodes.Ldnull), Instruction.Create(OpCodes.Ldc_I4_0)], numbers: 1);
         Answer(ofProcess, AllocatedBytes, [Instruction.Create(OpCodes.Ldnull), Instruction.Create(OpCodes.Ldc_I4_1)], numbers: 1);
-    }
-
-    /// <summary>The simulator receives the assembly that reads a precise clock with this method.</summary>
-    private void PatchClock(MethodDefinition now)
-    {
-        const int LookForMyCaller = 1;
-        MethodDefinition findCaller = Find("System.Reflection.Assembly", "GetExecutingAssembly", "StackCrawlMark&");
-        var mark = new VariableDefinition(findCaller.Parameters[0].ParameterType.GetElementType());
-        now.Body.Variables.Add(mark);
-        now.NoInlining = true;
-        Instruction[] caller =
-        [
-            Instruction.Create(OpCodes.Ldc_I4, LookForMyCaller), Instruction.Create(OpCodes.Stloc, mark),
-            Instruction.Create(OpCodes.Ldloca, mark), .. Call(findCaller),
-        ];
-        Notify(now, ReadClock, caller);
     }
 
     /// <summary>The simulator replaces the array that the callee returns, or without a callee, that of the method.</summary>

@@ -28,7 +28,11 @@ internal static class FrameworkPatcher
         var stubs = new SystemCallStubs(hook);
         var unused = handlers.Names.ToHashSet();
         Dictionary<string, ModuleDefinition> changed = new() { [ActivityStubs.File] = activities };
-        OrderPoints.PatchFramework(changed[OrderPoints.PrecompiledFile] = framework.Read(OrderPoints.PrecompiledFile), hook);
+
+        // Nothing else rewrites this large assembly, so the private runtime has it patched and precompiled again.
+        ModuleDefinition json = changed[JsonClock.File] = framework.Read(JsonClock.File);
+        OrderPoints.PatchFramework(json, hook);
+        JsonClock.Remove(json);
         foreach (string file in framework.Assemblies)
         {
             cancellation.ThrowIfCancellationRequested();

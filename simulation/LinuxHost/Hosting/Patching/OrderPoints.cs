@@ -11,9 +11,6 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>Reports the synchronization in a module to the race detector.</summary>
 internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
 {
-    /// <summary>Nothing else rewrites this large assembly, so the private runtime has it with order points and precompiled again.</summary>
-    public const string PrecompiledFile = "System.Text.Json.dll";
-
     private const string Threading = "System.Threading";
     private const string SynchronizedWriter = "System.IO.TextWriter/SyncTextWriter";
 

@@ -19,7 +19,6 @@ internal static unsafe class CoreStateCalls
         _ = AnswerCollector(CollectorCall.ReferWeakly, null, null);
         _ = AddedMembers.Hide(Type.EmptyTypes);
         _ = CountAllocations(false);
-        _ = ReadClock(null);
         Set(CoreStateStubs.HashCode, (delegate*<object?, int>)&HashCodeOf);
         Set(CoreStateStubs.ThreadId, (delegate*<object, int>)&ThreadIdOf);
         Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);
@@ -32,7 +31,6 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.HidesFrame, (delegate*<object, bool>)&HidesFrame);
         Set(CoreStateStubs.HideMembers, (delegate*<object, object>)&AddedMembers.Hide);
         Set(CollectorStubs.Pointer, (delegate*<CollectorCall, object?, object?, bool>)&AnswerCollector);
-        Set(CoreStateStubs.ReadClock, (delegate*<Assembly?, bool>)&ReadClock);
         Set(CoreStateStubs.AllocatedBytes, (delegate*<object?, int, long>)&AllocatedBytes);
         Set(SystemCallStubs.CountAllocations, (delegate*<bool, bool>)&CountAllocations);
     }
@@ -67,14 +65,6 @@ internal static unsafe class CoreStateCalls
         }
 
         return hasCounted;
-    }
-
-    // System.Text.Json dates the entries of a cache that survives in a warm process, so the number of its readings varies.
-    private static bool ReadClock(Assembly? caller)
-    {
-        using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();
-        return Caller.Process is not null
-            && (ThreadControl.Self!.IsDatingCache = caller?.FullName?.StartsWith("System.Text.Json,", StringComparison.Ordinal) == true);
     }
 
     private static int NextTaskId(object? unused) => Caller.Process?.Core.NextTaskId() ?? 0;

@@ -65,8 +65,8 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     }
 
     /// <summary>A quick test, which does not read the assembly's code.</summary>
-    public bool MayChange(string path, bool isFramework) =>
-        GetsResets(path) || GetsOnlyOrderPoints(path, isFramework) || GetsHostPoints(path) || (!isFramework && NeedsPatch(path));
+    public bool MayChange(string path, bool isFramework) => IsUnpatchedJson(path, isFramework)
+        || GetsResets(path) || GetsOnlyOrderPoints(path, isFramework) || GetsHostPoints(path) || (!isFramework && NeedsPatch(path));
 
     /// <summary>Returns null if the assembly needs no change.</summary>
     /// <param name="path">The original file.</param>
@@ -89,7 +89,11 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     private bool GetsSwitchPoints(string path) => FindsRaces && !SwitchPoints.IsFramework(path, frameworks);
 
     private bool GetsOnlyOrderPoints(string path, bool isFramework) => FindsRaces && OrderPoints.Applies(path) && !GetsSwitchPoints(path)
-        && !(isFramework && Path.GetFileName(path) == OrderPoints.PrecompiledFile);
+        && (Path.GetFileName(path) != JsonClock.File || IsUnpatchedJson(path, isFramework));
+
+    // The private runtime has its JSON library patched, unlike a package or an earlier framework, whose folder names another version.
+    private bool IsUnpatchedJson(string path, bool isFramework) => Path.GetFileName(path) == JsonClock.File
+        && !(isFramework && Path.GetFileName(Path.GetDirectoryName(path)) == Path.GetFileName(frameworks[0]));
 
     private bool GetsOwnerPoints(string path) => ShowsOwners && Own.Contains(path);
 
@@ -166,6 +170,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             new CollectorStubs(module, Hook).PatchProgram();
         }
 
+        isPatched |= IsUnpatchedJson(path, isFramework) && JsonClock.Remove(module);
         isPatched |= GetsOnlyOrderPoints(path, isFramework) && OrderPoints.PatchFramework(module, Hook);
         isPatched |= GetsHostPoints(path) && new OwnerPoints(module, Hook).PatchHost();
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook) { ShowsInitializers = !isFramework }.Rewrite();

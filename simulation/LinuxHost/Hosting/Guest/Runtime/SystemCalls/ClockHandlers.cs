@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Threads;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 
@@ -35,13 +34,8 @@ internal static class ClockHandlers
 
     private static TimeProvider ReadClock()
     {
-        (HostedProcess process, HostedThread self) = (Caller.Process!, ThreadControl.Self!);
-        if (!self.IsDatingCache)
-        {
-            process.BusyLoops.OnPreciseReading();
-        }
-
-        self.IsDatingCache = false;
+        HostedProcess process = Caller.Process!;
+        process.BusyLoops.OnPreciseReading();
         return process.Platform.Clock;
     }
 }

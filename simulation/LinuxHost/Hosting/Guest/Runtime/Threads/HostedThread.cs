@@ -45,9 +45,6 @@ internal sealed class HostedThread
     /// <summary>When the thread's latest busy loop began, and when its last pause ended.</summary>
     public (TimeSpan Since, TimeSpan Resumed)? BusyLoop { get; set; }
 
-    /// <summary>Whether the next reading of a precise clock is for a cache of the framework, and must take no time.</summary>
-    public bool IsDatingCache { get; set; }
-
     public Trail Trail { get; set; } = Trail.Empty;
 
     /// <summary>The trail of the thread whose step has ended the last wait.</summary>
