@@ -17,7 +17,7 @@ public sealed class PatchingRefusalTests : IDisposable
         string file = Path.Join(_folder, CoreFile);
         File.Copy(typeof(object).Assembly.Location, file);
         File.Copy(typeof(System.Diagnostics.Activity).Assembly.Location, Path.Join(_folder, ActivityStubs.File));
-        File.Copy(typeof(JsonSerializer).Assembly.Location, Path.Join(_folder, OrderPoints.PrecompiledFile));
+        File.Copy(typeof(JsonSerializer).Assembly.Location, Path.Join(_folder, JsonClock.File));
         byte[] before = File.ReadAllBytes(file);
         using HandlerList handlers = HandlerList.Read([typeof(UnfitHandlers)], _folder);
 
