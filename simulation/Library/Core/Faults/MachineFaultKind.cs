@@ -114,7 +114,7 @@ public enum MachineFaultKind
     /// <summary>The next write to the disk fails.</summary>
     WriteError,
 
-    /// <summary>The next flush fails. <c>FileStream.Flush</c> does not report that.</summary>
+    /// <summary>The next flush fails.</summary>
     FailedFlush,
 
     /// <summary>Every flush fails, even after a restart.</summary>

@@ -5,7 +5,7 @@ namespace SimGraph.Simulation.Faults;
 /// <summary>Selects the faults of <see cref="RandomFaults"/>.</summary>
 public sealed record RandomFaultOptions
 {
-    // FailedFlush is no default, because FileStream.Flush does not report it: data would be lost although the program could not know.
+    // FailedFlush is no default: it loses data although a repeated flush succeeds, and only storage engines are written for that.
     private static readonly MachineFaultKind[] Defaults =
         [Crash, PowerLoss, Stop, Pause, CutOff, Clog, DiskFull, DiskStall, ReadError, WriteError];
 

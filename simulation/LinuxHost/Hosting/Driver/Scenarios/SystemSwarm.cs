@@ -97,8 +97,8 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
     }
 
     /// <summary>
-    /// Whether only a list of faults enables the kind. Ordinary care does not withstand these: they need replication, file locks, or a
-    /// connect to several addresses at once. FileStream does not even report a failed flush.
+    /// Whether only a list of faults enables the kind. Ordinary care does not withstand these: they need replication, file locks, a
+    /// storage engine, or a connect to several addresses at once.
     /// </summary>
     public static bool IsOptIn(MachineFaultKind kind) =>
         kind is Wipe or StartTwice or OutputStall or DeadAddress or StatError or FailedFlush or FailingDevice or StorageOutage;
