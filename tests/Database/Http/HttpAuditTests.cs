@@ -26,7 +26,8 @@ public sealed class HttpAuditTests
             "\"actor\":\"tester\",\"action\":\"http.post\",\"resource\":\"/commands\",\"outcome\":\"success\"", lines[0],
             StringComparison.Ordinal);
         Assert.Contains("create-node", lines[0], StringComparison.Ordinal);
-        Assert.Contains("/7\",\"outcome\":\"failure\",\"details\":{\"begun\":\"3\",\"status\":\"404\"}", lines[1], StringComparison.Ordinal);
+        Assert.Contains(
+            "/7\",\"outcome\":\"failure\",\"details\":{\"begun\":\"3\",\"status\":\"404\"}", lines[1], StringComparison.Ordinal);
         Assert.Contains("\"outcome\":\"denied\"", lines[2], StringComparison.Ordinal);
         Assert.Contains("\"outcome\":\"failure\",\"details\":{\"begun\":\"6\"}", lines[3], StringComparison.Ordinal);
 
