@@ -1,7 +1,9 @@
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using SimGraph.Coyote.Platform;
 using SimGraph.Http;
+using SimGraph.Http.Access;
 using SimGraph.Http.Imports;
 using SimGraph.Http.Prometheus;
 using Xunit;
@@ -38,6 +40,22 @@ public sealed class HttpRaces
     });
 
     [Fact]
+    public void OpenRequests_cancels_a_request_that_begins_as_its_token_is_withdrawn() => Race.Explore([typeof(OpenRequests)], async () =>
+    {
+        AccessTokens tokens = ReadTokens("kept", "withdrawn");
+        var open = new OpenRequests(() => tokens);
+        OpenRequests.Permit? withdrawn = null;
+        OpenRequests.Permit kept = open.Add("kept", AccessRole.Read);
+        await Race.RunAsync(() => withdrawn = open.Add("withdrawn", AccessRole.Read), kept.Dispose, () =>
+        {
+            tokens = ReadTokens("kept");
+            open.Review();
+        });
+        Assert.True(withdrawn!.Revoked.IsCancellationRequested);
+        Assert.False(kept.Revoked.IsCancellationRequested);
+    });
+
+    [Fact]
     public void MetricFamily_is_written_while_it_records() => Race.Explore([typeof(MetricFamily)], async () =>
     {
         var family = new ValueFamily("requests", "counter", "Requests.", isSum: true);
@@ -59,4 +77,10 @@ public sealed class HttpRaces
         using var shown = JsonDocument.Parse(text.ToArray());
         Assert.Equal(shown.RootElement.GetProperty("phase").ValueEquals("writing"), shown.RootElement.TryGetProperty("total", out _));
     });
+
+    private static AccessTokens ReadTokens(params string[] secrets)
+    {
+        static string LineOf(string secret) => $"owner read {Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(secret)))}";
+        return AccessTokens.Parse(string.Join('\n', secrets.Select(LineOf)), "tokens");
+    }
 }

@@ -85,6 +85,17 @@ public sealed class PeerRaces
     });
 
     [Fact]
+    public void PeerDirectory_prefers_a_connected_member_to_its_empty_copy() => Race.Explore([typeof(PeerDirectory)], async () =>
+    {
+        var node = new NodeFixture();
+        PeerDirectory peers = node.CreatePeers();
+        peers.Follow(Membership.OfVoters(Self, Peer));
+        await Race.RunAsync(() => peers.LearnOfEmptyFolder(Peer, "empty:1"), () => Assert.True(peers.TryLearn(Peer, "moved:1")));
+        Assert.Equal(new NetworkAddress("moved", 1), peers.ClaimedBy(Peer));
+        await node.StopAsync();
+    });
+
+    [Fact]
     public void PeerSender_reports_a_snapshot_and_releases_its_state() => Race.Explore([typeof(PeerSender)], async () =>
     {
         var node = new NodeFixture();
