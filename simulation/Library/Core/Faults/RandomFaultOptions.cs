@@ -5,7 +5,8 @@ namespace SimGraph.Simulation.Faults;
 /// <summary>Selects the faults of <see cref="RandomFaults"/>.</summary>
 public sealed record RandomFaultOptions
 {
-    // FailedFlush is no default: it loses data although a repeated flush succeeds, and only storage engines are written for that.
+    // FailedFlush is no default, because an application cannot repair what it exposes. Bytes that it has lost stay readable, so even a
+    // program that ends at the error builds on them after its restart, and a power loss then cuts SQLite's write-ahead log there.
     private static readonly MachineFaultKind[] Defaults =
         [Crash, PowerLoss, Stop, Pause, CutOff, Clog, DiskFull, DiskStall, ReadError, WriteError];
 
