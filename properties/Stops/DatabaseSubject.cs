@@ -30,4 +30,11 @@ internal abstract class DatabaseSubject : StopSubject
     public override Task AuditDiskAsync(StopLab lab, IPlatform platform) => StoredTrees.RequireIntactAsync(lab, platform);
 
     public override Task EndAsync(StopLab lab) => lab.StopPeersAsync();
+
+    /// <summary>
+    /// Whether the entry belongs to the scope of a component that reads from a node. A table belongs to that node, although the task of
+    /// its first reader opens it. It is checked when the node has stopped.
+    /// </summary>
+    protected static bool IsOfReader(LedgerEntry entry, string scope) => entry.Kind != LedgerKind.FileHandle
+        && (entry.Name.StartsWith(scope, StringComparison.Ordinal) || entry.CreatedBy.StartsWith(scope, StringComparison.Ordinal));
 }

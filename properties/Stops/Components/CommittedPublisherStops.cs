@@ -90,10 +90,7 @@ internal sealed class CommittedPublisherStops : DatabaseSubject
 
         public override bool IsRefusal(Exception exception) => exception is OperationCanceledException;
 
-        public override bool Owns(LedgerEntry entry) =>
-            entry.Kind == LedgerKind.MessageSocket
-            || entry.Name.StartsWith(Scope, StringComparison.Ordinal)
-            || entry.CreatedBy.StartsWith(Scope, StringComparison.Ordinal);
+        public override bool Owns(LedgerEntry entry) => entry.Kind == LedgerKind.MessageSocket || IsOfReader(entry, Scope);
 
         public override Task CloseAsync() => _node.StopAsync();
     }

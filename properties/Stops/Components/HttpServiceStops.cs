@@ -165,10 +165,7 @@ internal sealed class HttpServiceStops : DatabaseSubject
 
         public override bool IsRefusal(Exception exception) => exception is ObjectDisposedException;
 
-        // A table that a query opened stays open, because it belongs to the node.
-        public override bool Owns(LedgerEntry entry) =>
-            entry.Kind != LedgerKind.FileHandle
-                && (entry.Name.StartsWith(Scope, StringComparison.Ordinal) || entry.CreatedBy.StartsWith(Scope, StringComparison.Ordinal));
+        public override bool Owns(LedgerEntry entry) => IsOfReader(entry, Scope);
 
         public override async Task CloseAsync()
         {

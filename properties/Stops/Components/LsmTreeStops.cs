@@ -98,7 +98,9 @@ internal sealed class LsmTreeStops : DatabaseSubject
 
             LsmVerification found = await tree.VerifyAsync(StopLab.Uncancelled);
             await tree.StopAsync();
-            Assert.Empty(found.Problems);
+
+            // Some plans repeat this audit on a disk that fails a call, and a verification lists that error as a problem too.
+            Assert.All(found.Problems, static problem => Assert.EndsWith("(simulated)", problem, StringComparison.Ordinal));
         }
 
         protected override async Task OpenAsync(TaskScope owner, CancellationToken cancellationToken) =>
