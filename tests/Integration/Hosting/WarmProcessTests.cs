@@ -37,7 +37,7 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
             "uninitialized object: derived", "uninitialized object: base",
             "frames: PrintFrames", "allocated: alive 111111, finalized []", "collected: alive 000001, finalized [1 2 3 4]",
             "members: readonly Value", "module initializer 1", "registrations: 1", "rented: 131072 0 0",
-            "locks: True True True",
+            "converter: 1", "locks: True True True",
         ];
         Assert.Equal([.. ofEachProcess, .. ofEachProcess], lines.Where(ofEachProcess.Contains));
         Assert.Single(lines.Where(static line => line.StartsWith("lasting:", StringComparison.Ordinal)).Distinct());

@@ -4,6 +4,8 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using SimGraph.HostedLibrary;
 
@@ -37,6 +39,7 @@ internal static class Survivors
 
         // The cache of regular expressions creates a Random when it is first used.
         Console.WriteLine($"after a match: {Regex.IsMatch(Literal, Literal[..3])} {Guid.NewGuid()}");
+        Console.WriteLine($"converter: {JsonSerializer.Serialize(new Numbered())}");
         BlockInCatch();
 
         // The process ends while it holds these locks.
@@ -147,6 +150,20 @@ internal static class Survivors
     {
         Console.WriteLine("using the plugin");
         Console.WriteLine($"registrations: {Plugin.Registrations}");
+    }
+
+    [JsonConverter(typeof(Numbering))]
+    private sealed class Numbered;
+
+    // The JSON library keeps one instance of a converter.
+    private sealed class Numbering : JsonConverter<Numbered>
+    {
+        private int _written;
+
+        public override Numbered Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => new();
+
+        public override void Write(Utf8JsonWriter writer, Numbered value, JsonSerializerOptions options) =>
+            writer.WriteNumberValue(++_written);
     }
 
     private struct Point(int x, int y)

@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Guest.Running;
 using SimGraph.Hosting.Guest.Runtime.Channel;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Systems;
@@ -59,12 +58,6 @@ internal sealed class TestRunExtension(TestPlan plan, string runners, ParentChan
         {
             _engine?.OnStart((NativeProgram)program);
             return;
-        }
-
-        if (plan.Test.Job is not null)
-        {
-            // Only results about requests are reused, so no other run pays for refilling these.
-            FrameworkCaches.Clear(process.Assemblies.Assemblies);
         }
 
         if (_system!.Machines.ServiceOf(process.Machine).Name == plan.System.Workload)

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Plans;
@@ -27,6 +28,7 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
         {
             free.User = process;
             free.Assemblies.Statics!.Reset();
+            FrameworkCaches.Clear(free.Assemblies.Assemblies);
             free.Assemblies.Sqlite.Reset();
             CoreLibrary.RemoveHandlers(free.Assemblies);
             return free.Assemblies;

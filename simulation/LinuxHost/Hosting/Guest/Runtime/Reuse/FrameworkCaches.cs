@@ -5,8 +5,8 @@ using SimGraph.Hosting.Guest.Runtime.Rewriting;
 namespace SimGraph.Hosting.Guest.Runtime.Reuse;
 
 // A few assemblies of the framework keep their static fields between runs, and their caches may hold what the user's code has computed.
-// System.Text.Json, for example, creates each converter once. A later run would depend on its constructor without executing it, and
-// so would not list it as an input. Hot reload has the same problem, so an assembly declares a method that clears such caches.
+// System.Text.Json, for example, creates each converter once. A later run would not execute its constructor, and would see its fields as
+// an earlier run has left them. Hot reload has the same problem, so an assembly declares a method that clears such caches.
 /// <summary>Makes the assemblies that are not reset forget the results of the user's code.</summary>
 internal static class FrameworkCaches
 {
