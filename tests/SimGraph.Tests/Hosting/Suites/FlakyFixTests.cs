@@ -30,6 +30,19 @@ public sealed class FlakyFixTests
     }
 
     [Fact]
+    public void A_failure_that_a_new_process_does_not_repeat_proves_nothing()
+    {
+        var suite = new ScriptedSuite([Adds], static run => run.Seed is 150 or 7_000 ? Failed(Adds) : Passed)
+        {
+            InNewProcess = static _ => Passed,
+        };
+
+        FixAnswer answer = new TestFixCheck(Known, suite, new SuiteOptions { ShrinkTime = TimeSpan.MaxValue }).Run(CancellationToken.None);
+
+        Assert.Equal(FixState.CannotTell, answer.State);
+    }
+
+    [Fact]
     public void A_test_that_is_gone_skipped_broken_or_rarely_flaky_is_not_fixed()
     {
         FixAnswer[] answers =

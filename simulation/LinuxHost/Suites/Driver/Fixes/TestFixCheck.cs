@@ -68,7 +68,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
     /// <summary>Runs the tests with these names, or all tests for null.</summary>
     private SuiteReport Explore(SuiteOptions campaign, IReadOnlyList<string>? tests, CancellationToken cancellation)
     {
-        campaign = campaign with { Selects = test => tests is null || tests.Contains(test.Name), Confirmations = 0 };
+        campaign = campaign with { Selects = test => tests is null || tests.Contains(test.Name) };
         SuiteReport report = new SuiteCampaign(assembly, campaign, TimeProvider.System, Progress).Run(cancellation);
         cancellation.ThrowIfCancellationRequested();
         return report;
@@ -112,7 +112,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
             return JudgeStatus(route, sent);
         }
 
-        if (!found.Result.IsFailure || !known.Is(found))
+        if (!found.Result.IsFailure || !known.Is(found) || !FindingReview.Repeats(assembly, found, cancellation))
         {
             return null;
         }
@@ -165,7 +165,9 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         if (Array.Find(findings, known.Is) is { } same)
         {
             string? rank = same.Rank == FindingRank.Warning ? ", as a warning" : null;
-            return StillFails($"a new search has found it again{rank}.", same);
+            return same.Repeats == false
+                ? FixAnswer.CannotTell("a new search has found it again, but a new process does not repeat it.") with { Found = same }
+                : StillFails($"a new search has found it again{rank}.", same);
         }
 
         if (Array.Find(findings, known.StandsFor) is { } joined)
