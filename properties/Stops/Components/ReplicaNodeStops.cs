@@ -191,6 +191,7 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
         private readonly Situation _situation = SituationOf(lab);
         private readonly List<ClientLink> _clients = [];
         private bool _isStopping;
+        private TimeSpan _handoverTime;
 
         public override string State => node.Status switch
         {
@@ -221,6 +222,9 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
             {
                 lab.World.Network.CutAll(lab.Peers[0]);
                 lab.World.Network.CutAll(lab.Peers[1]);
+
+                // No successor can answer now, so this wait of the stop has a fault as its cause.
+                _handoverTime = ClusterAround.Options(1, 1).HandoverLimit;
                 await platform.Clock.DelayAsync(2 * Think, StopLab.Uncancelled);
             }
         }
@@ -238,7 +242,8 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
             if (lab.Plan.Fault == StopFault.None && _situation is not (Situation.Lagging or Situation.Failing))
             {
                 TimeSpan shortestLimit = ClusterAround.Options(1, 1).DrainLimit;
-                lab.Require(elapsed() < shortestLimit, "stop.needs-timeout", "a stop without any fault waited for a timeout");
+                lab.Require(
+                    elapsed() - _handoverTime < shortestLimit, "stop.needs-timeout", "a stop without any fault waited for a timeout");
             }
         }
 
