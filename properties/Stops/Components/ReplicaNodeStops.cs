@@ -223,7 +223,7 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
                 lab.World.Network.CutAll(lab.Peers[0]);
                 lab.World.Network.CutAll(lab.Peers[1]);
 
-                // No successor can answer now, so this wait of the stop has a fault as its cause.
+                // No successor can answer now, so the stop may wait for the whole handover limit.
                 _handoverTime = ClusterAround.Options(1, 1).HandoverLimit;
                 await platform.Clock.DelayAsync(2 * Think, StopLab.Uncancelled);
             }

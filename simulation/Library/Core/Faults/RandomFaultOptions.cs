@@ -5,8 +5,8 @@ namespace SimGraph.Simulation.Faults;
 /// <summary>Selects the faults of <see cref="RandomFaults"/>.</summary>
 public sealed record RandomFaultOptions
 {
-    // FailedFlush is no default, because an application cannot repair what it exposes. Bytes that it has lost stay readable, so even a
-    // program that ends at the error builds on them after its restart, and a power loss then cuts SQLite's write-ahead log there.
+    // FailedFlush is not a default, because even SQLite's write-ahead log loses data under it, which an application cannot repair.
+    // The bytes of the failed flush stay readable but are not durable, so the next process builds on data that a power loss removes.
     private static readonly MachineFaultKind[] Defaults =
         [Crash, PowerLoss, Stop, Pause, CutOff, Clog, DiskFull, DiskStall, ReadError, WriteError];
 
