@@ -7,8 +7,6 @@
 //
 // Tracking takes a process-wide lock at each await of a task, which limits the gain from many cores.
 
-using System.Diagnostics;
-
 namespace SimGraph.Simulation.Kernel.Tasks;
 
 /// <summary>Assigns the .NET tasks of one run to their processes.</summary>
@@ -195,8 +193,8 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
     // Whether the announced task is just receiving an exception. The search ends at the nearest async method, because
     // the frames beyond it may belong to another task, whose failure has resumed that method.
-    private static bool IsFailingTask() => new StackTrace().GetFrames().Select(static frame => frame.GetMethod()?.Name)
-        .FirstOrDefault(static name => name is "MoveNext" or "SetException" or "TrySetException") is not (null or "MoveNext");
+    private static bool IsFailingTask() =>
+        InnerFrames.Find(static method => method.Name is "MoveNext" or "SetException" or "TrySetException") is { Name: not "MoveNext" };
 
     private void Add(Task task, SimulatedTask owner)
     {

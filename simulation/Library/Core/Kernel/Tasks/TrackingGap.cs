@@ -18,13 +18,14 @@ internal static class TrackingGap
             return ActiveTaskHook.Instance is { } hook && ReadsSamples(hook) ? null
                 : $".NET {Environment.Version} does not reveal its waiting methods and failed tasks in the way that SimGraph knows";
         }
-        catch (TypeInitializationException failure) when (failure.GetBaseException() is MissingMemberException gap)
+        catch (Exception failure) when (failure.GetBaseException() is MissingMemberException or TypeLoadException)
         {
-            return gap.Message;
+            return failure.GetBaseException().Message;
         }
     }
 
     // On a runtime that works differently, a task would silently not be listed, or read as having no state machine or no exception.
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private static bool ReadsSamples(ActiveTaskHook hook)
     {
         TaskTracker? outer = hook.Enter(tracker: null);
@@ -33,7 +34,8 @@ internal static class TrackingGap
         hook.Leave(outer);
         var failure = new TargetException();
         var failed = Task.FromException(failure);
-        return readsWait && TaskInternals.UnobservedExceptionOf(failed) == failure && failed.Exception is not null;
+        return readsWait && TaskInternals.UnobservedExceptionOf(failed) == failure && failed.Exception is not null
+            && InnerFrames.Find(static method => method.DeclaringType == typeof(TrackingGap)) is not null;
     }
 
     private static async Task WaitAsync(EndlessWait wait) => await wait;
