@@ -18,8 +18,9 @@ internal static class RepeatingProcess
     {
         (start.RedirectStandardInput, start.RedirectStandardOutput, start.RedirectStandardError) = (true, true, true);
 
-        // These features pay off only in a long process.
+        // These features pay off only in a long process, and so does optimizing a method that is not very hot. The number is hexadecimal.
         start.Environment["DOTNET_TieredPGO"] = start.Environment["DOTNET_gcServer"] = start.Environment["DOTNET_gcConcurrent"] = "0";
+        start.Environment["DOTNET_TC_CallCountThreshold"] = "2000";
         try
         {
             using Process process = Process.Start(start)!;
