@@ -63,7 +63,7 @@ public sealed class NightResultTests : IDisposable
     {
         _project.Write("1.defect", "asleep");
         string[] source = await File.ReadAllLinesAsync(
-            RepositoryFiles.Find("tests/Integration/Soak/Nightly/FileDefectsScenario.cs"), TestContext.Current.CancellationToken);
+            RepositoryFiles.Find("tests/Programs/SoakScenarios/FileDefectsScenario.cs"), TestContext.Current.CancellationToken);
         int line = 1 + Array.FindIndex(source, static text => text.Contains("Thread.Sleep", StringComparison.Ordinal));
 
         string output = await _project.SoakAsync(3, "--run-limit", "1s");

@@ -1,37 +1,22 @@
 using System.Net.Sockets;
-using System.Text;
-using SimGraph.Simulation.Exploration;
+using SimGraph.SoakScenarios;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
 /// <summary>Lets a test see and hold the runs of other processes. Each run connects to a socket, and waits until it is closed.</summary>
 internal sealed class RunGate : IDisposable
 {
-    private const string SocketFile = "gate";
-
     private readonly Socket _listener = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly List<Socket> _held = [];
 
     public RunGate(SoakProject project)
     {
-        _listener.Bind(new UnixDomainSocketEndPoint(project.PathOf(SocketFile)));
+        _listener.Bind(new UnixDomainSocketEndPoint(project.PathOf(LedgerScenario.GateSocket)));
         _listener.Listen();
     }
 
     /// <summary>The profile and the seed of each run that has begun.</summary>
     public HashSet<string> Seen { get; } = [];
-
-    /// <summary>Called by a run. It returns at once if the current folder has no gate.</summary>
-    public static void Pass(ScenarioRequest request)
-    {
-        if (File.Exists(SocketFile))
-        {
-            using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-            socket.Connect(new UnixDomainSocketEndPoint(SocketFile));
-            socket.Send(Encoding.UTF8.GetBytes($"{request.Profile} {request.Seed}\n"));
-            socket.Receive(new byte[1]);
-        }
-    }
 
     /// <summary>Waits until this many runs are in progress, and holds them.</summary>
     public async Task HoldAsync(int runs, CancellationToken cancellation)

@@ -1,20 +1,22 @@
 using SimGraph.Soak.Processes;
+using SimGraph.SoakScenarios;
 using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-/// <summary>A temporary project folder in which <c>simgraph soak</c> runs a scenario of this assembly.</summary>
+/// <summary>A temporary project folder in which <c>simgraph soak</c> runs a scenario of tests/Programs/SoakScenarios.</summary>
 internal sealed class SoakProject : IDisposable
 {
     private static readonly TimeSpan Timeout = RealTime.NoTimeout;
+    private static readonly FileInfo Scenarios = new(BuiltPrograms.Of("tests/Programs/SoakScenarios", "SimGraph.SoakScenarios"));
 
     private readonly TemporaryFolder _folder = new();
 
     public SoakProject()
     {
         Directory.CreateDirectory(PathOf("bin"));
-        foreach (string file in Directory.GetFiles(AppContext.BaseDirectory))
+        foreach (string file in Directory.GetFiles(Scenarios.DirectoryName!))
         {
             File.CreateSymbolicLink(PathOf($"bin/{Path.GetFileName(file)}"), file);
         }
@@ -23,7 +25,7 @@ internal sealed class SoakProject : IDisposable
     public string Scenario { get; init; } = "files";
 
     /// <summary>The value of <c>--build</c>.</summary>
-    public static string Build => $"test ! -e unbuildable && ln -sfn '{AppContext.BaseDirectory}' bin";
+    public static string Build => $"test ! -e unbuildable && ln -sfn '{Scenarios.DirectoryName}' bin";
 
     public string PathOf(string file) => Path.Join(_folder.Path, file);
 
@@ -70,7 +72,7 @@ internal sealed class SoakProject : IDisposable
         ChildCommand.Dotnet,
         [
             "exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), "soak",
-            "--assembly", $"bin/{typeof(FileDefectsScenario).Assembly.GetName().Name}.dll",
+            "--assembly", $"bin/{Scenarios.Name}",
             "--scenario", Scenario, "--jobs", "1", .. arguments.Contains("--time") ? [] : new[] { "--time", "1ms" }, .. arguments,
         ],
         _folder.Path,

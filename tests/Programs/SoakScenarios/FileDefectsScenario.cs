@@ -2,7 +2,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Tests.Simulation;
 
-namespace SimGraph.Tests.Soak.Nightly;
+namespace SimGraph.SoakScenarios;
 
 /// <summary>A scenario whose defects are files in the current folder, so that a commit can add a defect without a rebuild.</summary>
 public sealed class FileDefectsScenario : IScenario

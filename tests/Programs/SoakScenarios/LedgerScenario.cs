@@ -1,9 +1,11 @@
+using System.Net.Sockets;
+using System.Text;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Tests.Soak.Nightly;
+namespace SimGraph.SoakScenarios;
 
 public sealed record LedgerPlan
 {
@@ -14,6 +16,7 @@ public sealed record LedgerPlan
 public sealed class LedgerScenario : PlannedScenario<LedgerPlan>
 {
     public const string FaultyDependency = "bin/Faulty.dll";
+    public const string GateSocket = "gate";
 
     public override string Name => "ledger";
 
@@ -23,7 +26,7 @@ public sealed class LedgerScenario : PlannedScenario<LedgerPlan>
 
     public override ScenarioOutcome Run(ScenarioRequest request, LedgerPlan plan)
     {
-        RunGate.Pass(request);
+        PassGate(request);
         bool fails = plan.Amount >= 30 && File.Exists(FaultyDependency);
         return new(new World(request.ToWorldOptions()).Run(async (world, harness) =>
         {
@@ -36,4 +39,16 @@ public sealed class LedgerScenario : PlannedScenario<LedgerPlan>
     }
 
     protected override LedgerPlan Draw(PlanChoices choices, string profile) => new() { Amount = choices.Draw("amount", 40) };
+
+    // A test that listens on this socket sees each run, and holds it until it closes the connection.
+    private static void PassGate(ScenarioRequest request)
+    {
+        if (File.Exists(GateSocket))
+        {
+            using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+            socket.Connect(new UnixDomainSocketEndPoint(GateSocket));
+            socket.Send(Encoding.UTF8.GetBytes($"{request.Profile} {request.Seed}\n"));
+            socket.Receive(new byte[1]);
+        }
+    }
 }
