@@ -40,8 +40,14 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
     {
         (RunResult result, List<string> lines) = Run([BuiltPrograms.Hosted, "busy"]);
         Assert.Equal(["10", "10", "10"], lines);
-        Assert.InRange(result.Steps, 100, 1_000);
+
+        // Thirty seconds need 1,200 of the longest pauses.
+        Assert.InRange(result.Steps, 1_200, 1_600);
     }
+
+    [Fact]
+    public void The_pauses_of_a_busy_loop_let_no_timeout_of_a_short_call_expire() =>
+        Assert.Equal(["matched"], Run([BuiltPrograms.Hosted, "matching"], findsRaces: false).Lines);
 
     [Fact]
     public void A_race_in_a_project_without_symbols_names_its_method()
@@ -71,12 +77,12 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
         Assert.True(real.SequenceEqual(hosted), string.Join('\n', differences.Take(100)));
     }
 
-    private (RunResult Result, List<string> Lines) Run(string[] command)
+    private (RunResult Result, List<string> Lines) Run(string[] command, bool findsRaces = true)
     {
         var lines = new List<string>();
         using WarmPool pool = WarmPool.Unchecked();
         string machine = HostedCommandText.Format(new("m", command[0], command[1..]));
-        var plan = new HostedPlan { Machines = [machine], FindsRaces = true, RunTimeout = RealTime.NoTimeout };
+        var plan = new HostedPlan { Machines = [machine], FindsRaces = findsRaces, RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool, Print = lines.Add };
         RunResult result = scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result;
         Assert.True(result.Violation is null, result.Violation?.Message);

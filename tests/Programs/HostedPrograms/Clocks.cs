@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace SimGraph.HostedPrograms;
 
@@ -67,6 +68,18 @@ internal static partial class Clocks
             Console.WriteLine(watch.Elapsed.Seconds);
         }
 
+        return 0;
+    }
+
+    /// <summary>Works for five seconds without waiting, in short parts that each read the clock for their timeout.</summary>
+    public static int Match()
+    {
+        var digits = new Regex("[0-9]+", RegexOptions.None, TimeSpan.FromMilliseconds(50));
+        for (long end = Environment.TickCount64 + 5_000; Environment.TickCount64 <= end && digits.IsMatch("order 7");)
+        {
+        }
+
+        Console.WriteLine("matched");
         return 0;
     }
 

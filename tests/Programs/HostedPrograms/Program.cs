@@ -56,6 +56,7 @@ return args[0] switch
     "package" => Packages.Locate(),
     "reflect" => Reflected.Print(args[1..]),
     "busy" => Clocks.Poll(),
+    "matching" => Clocks.Match(),
     "trust" => Certificates.PrintTrusted(),
     "polled" => await Polling.ServeAsync(args[1][0]),
     "poll" => await Polling.PollAsync(Number(1), args[2..]),

@@ -1,8 +1,9 @@
 // Computing takes no virtual time, so a loop that waits for a timer or for the clock would never end. A thread therefore pauses after each
 // round of the calls that are typical of such loops. The pauses grow with the duration of the loop, so that a long wait costs few rounds
-// and ends at most 3 % late. They are bounded, because a long computation looks the same and may have a timeout.
+// and ends at most 3 % late. They are bounded, because a long computation looks the same and may have a timeout. So may each of its parts,
+// such as the match of a regular expression. A loop that keeps reading a clock therefore gets shorter rounds, instead of longer pauses.
 //
-// After thousands of spins or clock readings, a thread pauses for 1 to 250 ms.
+// After hundreds or thousands of spins or clock readings, a thread pauses for 1 to 25 ms.
 //
 // Two readings of Stopwatch or DateTime.UtcNow differ by at least 100 ns.
 
@@ -22,8 +23,8 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     private const int SkippedBlocksPerAccess = 8;
 
     private const int DurationPerPause = 32;
-    private const int ComputingPauseMillisecondsMax = 25;
-    private const int PollingPauseMillisecondsMax = 250;
+    private const int PauseMillisecondsMax = 25;
+    private const int RoundDivisorMax = 10;
 
     // A longer time between two readings, or between two rounds, means that the thread has waited for something.
     private static readonly TimeSpan ReadingGapMax = TimeSpan.FromMicroseconds(10);
@@ -47,7 +48,7 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         }
 
         _accesses = 0;
-        Pause(Now, ComputingPauseMillisecondsMax);
+        Pause(Now);
         return true;
     }
 
@@ -58,10 +59,11 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     public void OnPreciseReading()
     {
         _precise = Now - _precise.Last > ReadingGapMax ? (1, Now, Now) : (_precise.Count + 1, _precise.First, Now);
-        if (_precise is (>= PreciseReadingsPerRound, var first, _))
+        if (_precise.Count >= Shortened(PreciseReadingsPerRound))
         {
+            TimeSpan first = _precise.First;
             _precise = (0, Now, Now);
-            Pause(first, PollingPauseMillisecondsMax);
+            Pause(first);
         }
 
         // A slow clock may need a second tick.
@@ -76,21 +78,27 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     public void OnCoarseReading()
     {
         ForgetEarlierSteps();
-        if (++_step.CoarseReadings >= CoarseReadingsPerRound)
+        if (++_step.CoarseReadings >= Shortened(CoarseReadingsPerRound))
         {
-            Pause(Now, PollingPauseMillisecondsMax);
+            Pause(Now);
         }
     }
 
     public void OnSpin()
     {
         ForgetEarlierSteps();
-        if (++_step.Spins >= SpinsPerRound)
+        int pollingRound = Shortened(SpinsPerRound);
+        bool pollsClock = _step.CoarseReadings + (Now - _precise.Last > ReadingGapMax ? 0 : _precise.Count) >= pollingRound / 2;
+        if (++_step.Spins >= (pollsClock ? pollingRound : SpinsPerRound))
         {
-            bool pollsClock = _step.CoarseReadings + (Now - _precise.Last > ReadingGapMax ? 0 : _precise.Count) >= SpinsPerRound / 2;
-            Pause(Now, pollsClock ? PollingPauseMillisecondsMax : 1);
+            Pause(Now, pollsClock ? PauseMillisecondsMax : 1);
         }
     }
+
+    // Rounds begin to shrink when the pauses have stopped growing.
+    private int Shortened(int round) => ThreadControl.Self?.BusyLoop is { } loop && Now - loop.Resumed <= RoundGapMax
+        ? round / (int)Math.Clamp((Now - loop.Since).TotalMilliseconds / DurationPerPause / PauseMillisecondsMax, 1, RoundDivisorMax)
+        : round;
 
     private void ForgetEarlierSteps()
     {
@@ -100,7 +108,7 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         }
     }
 
-    private void Pause(TimeSpan roundStart, int millisecondsMax)
+    private void Pause(TimeSpan roundStart, int millisecondsMax = PauseMillisecondsMax)
     {
         if (ThreadControl.Self is not { Initializers: 0 } self)
         {
