@@ -41,13 +41,17 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
         (RunResult result, List<string> lines) = Run([BuiltPrograms.Hosted, "busy"]);
         Assert.Equal(["10", "10", "10"], lines);
 
-        // Thirty seconds need 1,200 of the longest pauses.
+        // Thirty seconds need at least 1,200 pauses of 25 ms.
         Assert.InRange(result.Steps, 1_200, 1_600);
     }
 
     [Fact]
-    public void The_pauses_of_a_busy_loop_let_no_timeout_of_a_short_call_expire() =>
+    public void The_pauses_of_a_busy_loop_do_not_end_a_regex_match_with_a_timeout_of_50_ms() =>
         Assert.Equal(["matched"], Run([BuiltPrograms.Hosted, "matching"], findsRaces: false).Lines);
+
+    [Fact]
+    public void The_pauses_end_with_their_busy_loop() =>
+        Assert.Equal(["1"], Run([BuiltPrograms.Hosted, "after-polling"], findsRaces: false).Lines);
 
     [Fact]
     public void A_race_in_a_project_without_symbols_names_its_method()

@@ -83,6 +83,28 @@ internal static partial class Clocks
         return 0;
     }
 
+    /// <summary>Polls a clock, and then sleeps 1,000 times between batches of readings. Prints the whole seconds of the sleeps.</summary>
+    public static int SleepAfterPolling()
+    {
+        var watch = Stopwatch.StartNew();
+        while (watch.Elapsed.TotalSeconds < 9)
+        {
+        }
+
+        watch.Restart();
+        for (int reading = 1; reading <= 600_000; reading++)
+        {
+            _ = Stopwatch.GetTimestamp();
+            if (reading % 600 == 0)
+            {
+                Thread.Sleep(1);
+            }
+        }
+
+        Console.WriteLine(watch.Elapsed.Seconds);
+        return 0;
+    }
+
     /// <summary>
     /// Prints the ticks that reading some JSON takes, for which only the first run of a real process fills the library's caches. Fails if
     /// two of the objects have the same time.

@@ -57,6 +57,7 @@ return args[0] switch
     "reflect" => Reflected.Print(args[1..]),
     "busy" => Clocks.Poll(),
     "matching" => Clocks.Match(),
+    "after-polling" => Clocks.SleepAfterPolling(),
     "trust" => Certificates.PrintTrusted(),
     "polled" => await Polling.ServeAsync(args[1][0]),
     "poll" => await Polling.PollAsync(Number(1), args[2..]),

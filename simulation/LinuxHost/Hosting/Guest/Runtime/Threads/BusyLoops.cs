@@ -1,9 +1,9 @@
 // Computing takes no virtual time, so a loop that waits for a timer or for the clock would never end. A thread therefore pauses after each
 // round of the calls that are typical of such loops. The pauses grow with the duration of the loop, so that a long wait costs few rounds
-// and ends at most 3 % late. They are bounded, because a long computation looks the same and may have a timeout. So may each of its parts,
-// such as the match of a regular expression. A loop that keeps reading a clock therefore gets shorter rounds, instead of longer pauses.
+// and ends at most 3 % late. They are bounded, because a long computation looks the same and may have a timeout.
 //
-// After hundreds or thousands of spins or clock readings, a thread pauses for 1 to 25 ms.
+// After thousands of spins or clock readings, a thread pauses for 1 to 250 ms. Even one short call in the loop, such as a regex match, may
+// have a timeout. So a long pause is taken in parts of 25 ms, with a tenth of a round between them.
 //
 // Two readings of Stopwatch or DateTime.UtcNow differ by at least 100 ns.
 
@@ -23,8 +23,9 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     private const int SkippedBlocksPerAccess = 8;
 
     private const int DurationPerPause = 32;
-    private const int PauseMillisecondsMax = 25;
-    private const int RoundDivisorMax = 10;
+    private const int ComputingPauseMillisecondsMax = 25;
+    private const int PollingPauseMillisecondsMax = 250;
+    private const int PartMilliseconds = 25;
 
     // A longer time between two readings, or between two rounds, means that the thread has waited for something.
     private static readonly TimeSpan ReadingGapMax = TimeSpan.FromMicroseconds(10);
@@ -48,7 +49,7 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         }
 
         _accesses = 0;
-        Pause(Now);
+        Pause(Now, ComputingPauseMillisecondsMax);
         return true;
     }
 
@@ -59,11 +60,11 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     public void OnPreciseReading()
     {
         _precise = Now - _precise.Last > ReadingGapMax ? (1, Now, Now) : (_precise.Count + 1, _precise.First, Now);
-        if (_precise.Count >= Shortened(PreciseReadingsPerRound))
+        if (_precise.Count >= CallsBeforePause(PreciseReadingsPerRound))
         {
             TimeSpan first = _precise.First;
             _precise = (0, Now, Now);
-            Pause(first);
+            Pause(first, PollingPauseMillisecondsMax);
         }
 
         // A slow clock may need a second tick.
@@ -78,27 +79,25 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     public void OnCoarseReading()
     {
         ForgetEarlierSteps();
-        if (++_step.CoarseReadings >= Shortened(CoarseReadingsPerRound))
+        if (++_step.CoarseReadings >= CallsBeforePause(CoarseReadingsPerRound))
         {
-            Pause(Now);
+            Pause(Now, PollingPauseMillisecondsMax);
         }
     }
 
     public void OnSpin()
     {
         ForgetEarlierSteps();
-        int pollingRound = Shortened(SpinsPerRound);
-        bool pollsClock = _step.CoarseReadings + (Now - _precise.Last > ReadingGapMax ? 0 : _precise.Count) >= pollingRound / 2;
-        if (++_step.Spins >= (pollsClock ? pollingRound : SpinsPerRound))
+        if (++_step.Spins >= CallsBeforePause(SpinsPerRound))
         {
-            Pause(Now, pollsClock ? PauseMillisecondsMax : 1);
+            bool pollsClock = _step.CoarseReadings + (Now - _precise.Last > ReadingGapMax ? 0 : _precise.Count) >= _step.Spins / 2;
+            Pause(Now, pollsClock ? PollingPauseMillisecondsMax : 1);
         }
     }
 
-    // Rounds begin to shrink when the pauses have stopped growing.
-    private int Shortened(int round) => ThreadControl.Self?.BusyLoop is { } loop && Now - loop.Resumed <= RoundGapMax
-        ? round / (int)Math.Clamp((Now - loop.Since).TotalMilliseconds / DurationPerPause / PauseMillisecondsMax, 1, RoundDivisorMax)
-        : round;
+    private int CallsBeforePause(int round) =>
+        ThreadControl.Self?.BusyLoop is { Remaining: > 0 } loop && Now - loop.Resumed <= RoundGapMax
+            ? round / (PollingPauseMillisecondsMax / PartMilliseconds) : round;
 
     private void ForgetEarlierSteps()
     {
@@ -108,15 +107,18 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         }
     }
 
-    private void Pause(TimeSpan roundStart, int millisecondsMax = PauseMillisecondsMax)
+    private void Pause(TimeSpan roundStart, int millisecondsMax)
     {
         if (ThreadControl.Self is not { Initializers: 0 } self)
         {
             return;
         }
 
-        TimeSpan since = self.BusyLoop is { } loop && roundStart - loop.Resumed <= RoundGapMax ? loop.Since : roundStart;
-        threads.PauseBusyThread((int)Math.Clamp((Now - since).TotalMilliseconds / DurationPerPause, 1, millisecondsMax));
-        self.BusyLoop = (since, Now);
+        (TimeSpan since, int remaining) =
+            self.BusyLoop is { } loop && roundStart - loop.Resumed <= RoundGapMax ? (loop.Since, loop.Remaining) : (roundStart, 0);
+        int pause = remaining > 0 ? remaining : (int)Math.Clamp((Now - since).TotalMilliseconds / DurationPerPause, 1, millisecondsMax);
+        int part = Math.Min(pause, PartMilliseconds);
+        threads.PauseBusyThread(part);
+        self.BusyLoop = (since, Now, pause - part);
     }
 }
