@@ -142,6 +142,10 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
         Assert.All(copies, static copy => Assert.True(IsPrecompiled(copy)));
         Assert.Distinct(copies);
 
+        // A tool that follows links, such as `cp -L`, has copied the cache before this assembly was precompiled.
+        Directory.CreateDirectory(Path.Join(runtime, "precompiled", $"{copies.Length}"));
+        Assert.False(IsPrecompiled(Load()));
+
         string Load()
         {
             var context = new AssemblyLoadContext(name: null, isCollectible: true);

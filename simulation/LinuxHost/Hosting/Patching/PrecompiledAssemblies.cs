@@ -48,7 +48,8 @@ internal sealed class PrecompiledAssemblies(string runtime)
             CacheFiles.Try(() => Directory.CreateSymbolicLink(link, "code"));
         }
 
-        return Directory.Exists(link) ? Path.Join(link, key) : null;
+        // A copy of the cache may have a real folder here, which lacks the code that was added since.
+        return new DirectoryInfo(link).LinkTarget is null ? null : Path.Join(link, key);
     }
 
     /// <summary>Precompiles the assemblies that have been loaded often enough. A cache that is read-only or full keeps nothing.</summary>
