@@ -146,6 +146,10 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
         Directory.CreateDirectory(Path.Join(runtime, "precompiled", $"{copies.Length}"));
         Assert.False(IsPrecompiled(Load()));
 
+        // Another tool has made a link point to the former place of the cache.
+        Directory.CreateSymbolicLink(Path.Join(runtime, "precompiled", $"{copies.Length + 1}"), Path.Join(_folder, "former", "code"));
+        Assert.False(IsPrecompiled(Load()));
+
         string Load()
         {
             var context = new AssemblyLoadContext(name: null, isCollectible: true);

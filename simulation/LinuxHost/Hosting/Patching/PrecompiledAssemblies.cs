@@ -48,8 +48,8 @@ internal sealed class PrecompiledAssemblies(string runtime)
             CacheFiles.Try(() => Directory.CreateSymbolicLink(link, "code"));
         }
 
-        // A copy of the cache may have a real folder here, which lacks the code that was added since.
-        return new DirectoryInfo(link).LinkTarget is null ? null : Path.Join(link, key);
+        // A copy of the cache may have a real folder or another link here, which lacks the code that was added since.
+        return new DirectoryInfo(link).LinkTarget is "code" ? Path.Join(link, key) : null;
     }
 
     /// <summary>Precompiles the assemblies that have been loaded often enough. A cache that is read-only or full keeps nothing.</summary>
