@@ -24,6 +24,20 @@ public sealed class CacheTests : IDisposable
 
     public static TheoryData<string> Damages => [.. FileDamages.Keys];
 
+    [Fact]
+    [LinuxOnly("other systems need a permission to create links")]
+    public void A_link_that_cannot_be_created_or_that_a_copy_has_replaced_is_not_used()
+    {
+        string In(string name) => Path.Join(_cache.Path, name);
+        Directory.CreateDirectory(In("code"));
+        Directory.CreateDirectory(In("folder"));
+        File.WriteAllText(In("file"), "code");
+        Directory.CreateSymbolicLink(In("moved"), In("former/code"));
+
+        string[] links = ["new", "new", "folder", "file", "file/below", "moved"];
+        Assert.Equal([true, true, false, false, false, false], links.Select(link => CacheFiles.EnsureLink(In(link), "code")));
+    }
+
     [Theory]
     [MemberData(nameof(Damages))]
     public void A_damaged_file_counts_as_missing(string damage)

@@ -43,13 +43,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
 
         // The runtime uses precompiled code only once per file path.
         string link = Path.Join(_root, $"{_copies.AddOrUpdate(key, 0, static (_, count) => count + 1)}");
-        if (!Directory.Exists(link))
-        {
-            CacheFiles.Try(() => Directory.CreateSymbolicLink(link, "code"));
-        }
-
-        // A copy of the cache may have a real folder or another link here, which lacks the code that was added since.
-        return new DirectoryInfo(link).LinkTarget is "code" ? Path.Join(link, key) : null;
+        return CacheFiles.EnsureLink(link, "code") ? Path.Join(link, key) : null;
     }
 
     /// <summary>Precompiles the assemblies that have been loaded often enough. A cache that is read-only or full keeps nothing.</summary>

@@ -50,6 +50,25 @@ internal static class CacheFiles
         return checksum;
     }
 
+    /// <summary>
+    /// Creates a link to a folder. Returns false if the cache is read-only, or if a copy of it has another link, a file or a folder there.
+    /// </summary>
+    /// <param name="link">Its path.</param>
+    /// <param name="target">A relative path, so that the cache can be moved.</param>
+    public static bool EnsureLink(string link, string target)
+    {
+        if (!Directory.Exists(link))
+        {
+            Try(() =>
+            {
+                Directory.CreateDirectory(Path.GetDirectoryName(link)!);
+                Directory.CreateSymbolicLink(link, target);
+            });
+        }
+
+        return new DirectoryInfo(link).LinkTarget == target;
+    }
+
     /// <summary>Returns false after an I/O error: another process may make the same change, and a cache may be read-only.</summary>
     public static bool Try(Action change)
     {

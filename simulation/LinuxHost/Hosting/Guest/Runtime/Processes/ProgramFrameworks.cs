@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
@@ -32,36 +33,13 @@ internal sealed class ProgramFrameworks
 
     /// <summary>
     /// Returns a folder that stands for <see cref="Runtime"/>. The runtime uses precompiled code only once per file path, so each process
-    /// loads the frameworks through its own links.
+    /// loads the frameworks through its own links. Without them it is only slower.
     /// </summary>
     public string CreateLinks(int number)
     {
         string links = Path.Join(Runtime, "links", $"{number}");
-        foreach (string top in Used.Select(static folder => Path.GetRelativePath(Runtime, folder).Split('/')[0]))
-        {
-            // Relative, so that the cache can be moved or copied.
-            CreateLink(Path.Join(links, top), $"../../{top}");
-        }
-
-        return links;
-    }
-
-    private static void CreateLink(string link, string target)
-    {
-        if (Directory.Exists(link))
-        {
-            return;
-        }
-
-        Directory.CreateDirectory(Path.GetDirectoryName(link)!);
-        try
-        {
-            Directory.CreateSymbolicLink(link, target);
-        }
-        catch (IOException) when (Directory.Exists(link))
-        {
-            // Another run created the link first.
-        }
+        IEnumerable<string> tops = Used.Select(static folder => Path.GetRelativePath(Runtime, folder).Split('/')[0]);
+        return tops.All(top => CacheFiles.EnsureLink(Path.Join(links, top), $"../../{top}")) ? links : Runtime;
     }
 
     private static bool UsesWeb(string program)
