@@ -54,6 +54,14 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(["1"], Run([BuiltPrograms.Hosted, "after-polling"], findsRaces: false).Lines);
 
     [Fact]
+    public void The_rest_of_a_pause_is_not_charged_to_calls_of_another_kind() =>
+        Assert.Equal(["0"], Run([BuiltPrograms.Hosted, "spin-after-polling"], findsRaces: false).Lines);
+
+    [Fact]
+    public void A_static_constructor_can_poll_the_tick_count() =>
+        Assert.Equal(["initialized"], Run([BuiltPrograms.Hosted, "polling-initializer"]).Lines);
+
+    [Fact]
     public void A_race_in_a_project_without_symbols_names_its_method()
     {
         RaceWarning race = Assert.Single(Run([CopyProgramWithoutSymbols([]), "races", "Racy.LockOnOneSide"]).Result.Races);

@@ -105,6 +105,30 @@ internal static partial class Clocks
         return 0;
     }
 
+    /// <summary>Polls a clock, and prints the milliseconds that a few spins take afterwards.</summary>
+    public static int SpinAfterPolling()
+    {
+        var watch = Stopwatch.StartNew();
+        while (watch.ElapsedMilliseconds < 9_100)
+        {
+        }
+
+        watch.Restart();
+        for (int spin = 0; spin < 500; spin++)
+        {
+            Thread.SpinWait(1);
+        }
+
+        Console.WriteLine(watch.ElapsedMilliseconds);
+        return 0;
+    }
+
+    public static int PollInInitializer()
+    {
+        Console.WriteLine(SlowInitializer.Text);
+        return 0;
+    }
+
     /// <summary>
     /// Prints the ticks that reading some JSON takes, for which only the first run of a real process fills the library's caches. Fails if
     /// two of the objects have the same time.
@@ -146,5 +170,19 @@ internal static partial class Clocks
 
         await delay;
         return 0;
+    }
+
+    private static class SlowInitializer
+    {
+        static SlowInitializer()
+        {
+            for (long end = Environment.TickCount64 + 20; Environment.TickCount64 < end;)
+            {
+            }
+
+            Text = "initialized";
+        }
+
+        public static string Text { get; }
     }
 }

@@ -58,6 +58,8 @@ return args[0] switch
     "busy" => Clocks.Poll(),
     "matching" => Clocks.Match(),
     "after-polling" => Clocks.SleepAfterPolling(),
+    "spin-after-polling" => Clocks.SpinAfterPolling(),
+    "polling-initializer" => Clocks.PollInInitializer(),
     "trust" => Certificates.PrintTrusted(),
     "polled" => await Polling.ServeAsync(args[1][0]),
     "poll" => await Polling.PollAsync(Number(1), args[2..]),

@@ -3,7 +3,7 @@
 // and ends at most 3 % late. They are bounded, because a long computation looks the same and may have a timeout.
 //
 // After thousands of spins or clock readings, a thread pauses for 1 to 250 ms. Even one short call in the loop, such as a regex match, may
-// have a timeout. So a long pause is taken in parts of 25 ms, with a tenth of a round between them.
+// have a timeout. So a long pause is taken in parts of 25 ms, with a tenth of a round of the same calls between them.
 //
 // Two readings of Stopwatch or DateTime.UtcNow differ by at least 100 ns.
 
@@ -49,7 +49,7 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         }
 
         _accesses = 0;
-        Pause(Now, ComputingPauseMillisecondsMax);
+        Pause(AccessesPerRound, Now, ComputingPauseMillisecondsMax);
         return true;
     }
 
@@ -64,7 +64,7 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         {
             TimeSpan first = _precise.First;
             _precise = (0, Now, Now);
-            Pause(first, PollingPauseMillisecondsMax);
+            Pause(PreciseReadingsPerRound, first, PollingPauseMillisecondsMax);
         }
 
         // A slow clock may need a second tick.
@@ -79,10 +79,19 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     public void OnCoarseReading()
     {
         ForgetEarlierSteps();
-        if (++_step.CoarseReadings >= CallsBeforePause(CoarseReadingsPerRound))
+        if (++_step.CoarseReadings < CallsBeforePause(CoarseReadingsPerRound))
         {
-            Pause(Now, PollingPauseMillisecondsMax);
+            return;
         }
+
+        if (ThreadControl.Self is { Initializers: > 0 })
+        {
+            // A static constructor cannot pause, because the runtime would block the other threads that need its class.
+            _step.CoarseReadings = 0;
+            machine.World.Scheduler.Elapse(TimeSpan.TicksPerMillisecond);
+        }
+
+        Pause(CoarseReadingsPerRound, Now, PollingPauseMillisecondsMax);
     }
 
     public void OnSpin()
@@ -91,13 +100,16 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         if (++_step.Spins >= CallsBeforePause(SpinsPerRound))
         {
             bool pollsClock = _step.CoarseReadings + (Now - _precise.Last > ReadingGapMax ? 0 : _precise.Count) >= _step.Spins / 2;
-            Pause(Now, pollsClock ? PollingPauseMillisecondsMax : 1);
+            Pause(SpinsPerRound, Now, pollsClock ? PollingPauseMillisecondsMax : 1);
         }
     }
 
     private int CallsBeforePause(int round) =>
-        ThreadControl.Self?.BusyLoop is { Remaining: > 0 } loop && Now - loop.Resumed <= RoundGapMax
+        ThreadControl.Self?.BusyLoop is { Remaining: > 0 } loop && loop.Round == round && IsContinued(loop, Now)
             ? round / (PollingPauseMillisecondsMax / PartMilliseconds) : round;
+
+    // A pool worker also runs the work of other processes.
+    private bool IsContinued(Loop loop, TimeSpan time) => loop.Owner == this && time - loop.Resumed <= RoundGapMax;
 
     private void ForgetEarlierSteps()
     {
@@ -107,7 +119,7 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         }
     }
 
-    private void Pause(TimeSpan roundStart, int millisecondsMax)
+    private void Pause(int round, TimeSpan roundStart, int millisecondsMax)
     {
         if (ThreadControl.Self is not { Initializers: 0 } self)
         {
@@ -115,10 +127,19 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         }
 
         (TimeSpan since, int remaining) =
-            self.BusyLoop is { } loop && roundStart - loop.Resumed <= RoundGapMax ? (loop.Since, loop.Remaining) : (roundStart, 0);
+            self.BusyLoop is { } loop && IsContinued(loop, roundStart) ? (loop.Since, loop.Round == round ? loop.Remaining : 0)
+            : (roundStart, 0);
         int pause = remaining > 0 ? remaining : (int)Math.Clamp((Now - since).TotalMilliseconds / DurationPerPause, 1, millisecondsMax);
         int part = Math.Min(pause, PartMilliseconds);
         threads.PauseBusyThread(part);
-        self.BusyLoop = (since, Now, pause - part);
+        self.BusyLoop = new Loop(this, round, since, Now, pause - part);
     }
+
+    /// <summary>The latest busy loop of a thread.</summary>
+    /// <param name="Owner">Stands for its process.</param>
+    /// <param name="Round">The number of calls that earned its latest pause, which differs for each kind of call.</param>
+    /// <param name="Since">When it began.</param>
+    /// <param name="Resumed">When it last resumed.</param>
+    /// <param name="Remaining">The milliseconds of its pause that remain.</param>
+    internal sealed record Loop(BusyLoops Owner, int Round, TimeSpan Since, TimeSpan Resumed, int Remaining);
 }

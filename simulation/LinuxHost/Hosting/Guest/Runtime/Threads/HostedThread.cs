@@ -42,8 +42,7 @@ internal sealed class HostedThread
     /// <summary>Static constructors have their own, because they run at other times in a warm process.</summary>
     public HotPoints HotPoints => Initializers > 0 ? _hotPointsOfInitializers : _hotPoints;
 
-    /// <summary>When the thread's latest busy loop began, when it last resumed, and how many milliseconds of its pause remain.</summary>
-    public (TimeSpan Since, TimeSpan Resumed, int Remaining)? BusyLoop { get; set; }
+    public BusyLoops.Loop? BusyLoop { get; set; }
 
     public Trail Trail { get; set; } = Trail.Empty;
 
