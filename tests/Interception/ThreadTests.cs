@@ -32,6 +32,37 @@ public sealed class ThreadTests
     });
 
     [Fact]
+    public void A_loop_that_polls_under_a_lock_object_lets_others_run() => Runs.Passing(static _ =>
+    {
+        (Lock gate, bool isDone, bool hasSeen) = (new(), false, false);
+        Start(() =>
+        {
+            Thread.Sleep(1);
+            isDone = true;
+        });
+        for (int round = 0; round < 1_000_000 && !hasSeen; round++)
+        {
+            lock (gate)
+            {
+                hasSeen = isDone;
+            }
+        }
+
+        Assert.True(hasSeen);
+        return Task.CompletedTask;
+    });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_loop_that_keeps_taking_a_lock_yields_it_to_a_thread_that_has_waited_for_100_ms(bool isMonitor) => Runs.Passing(_ =>
+    {
+        Assert.InRange(HostedPrograms.LockLoops.Measure(isMonitor, sleeps: true), 10, 140);
+        Assert.InRange(HostedPrograms.LockLoops.Measure(isMonitor, sleeps: false), 10, 140);
+        return Task.CompletedTask;
+    });
+
+    [Fact]
     public void A_deadlock_names_the_line_of_each_thread()
     {
         Violation violation = Runs.Failing(static _ =>

@@ -62,6 +62,11 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(["initialized"], Run([BuiltPrograms.Hosted, "polling-initializer"]).Lines);
 
     [Fact]
+    public void A_loop_that_keeps_taking_a_lock_yields_it_to_a_thread_that_has_waited_for_100_ms() => Assert.All(
+        Assert.Single(Run([BuiltPrograms.Hosted, "lock-loops"], findsRaces: false).Lines).Split(' ').Select(int.Parse),
+        static milliseconds => Assert.InRange(milliseconds, 10, 140));
+
+    [Fact]
     public void A_race_in_a_project_without_symbols_names_its_method()
     {
         RaceWarning race = Assert.Single(Run([CopyProgramWithoutSymbols([]), "races", "Racy.LockOnOneSide"]).Result.Races);

@@ -60,6 +60,7 @@ return args[0] switch
     "after-polling" => Clocks.SleepAfterPolling(),
     "spin-after-polling" => Clocks.SpinAfterPolling(),
     "polling-initializer" => Clocks.PollInInitializer(),
+    "lock-loops" => LockLoops.Print(),
     "trust" => Certificates.PrintTrusted(),
     "polled" => await Polling.ServeAsync(args[1][0]),
     "poll" => await Polling.PollAsync(Number(1), args[2..]),

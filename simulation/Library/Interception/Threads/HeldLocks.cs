@@ -17,8 +17,6 @@ internal sealed class HeldLocks
     public bool IsAnyHeld => _gates.Exists(IsHeld);
 
     [Detour("System.Threading.Monitor", "TryEnter")]
-    [Detour("System.Threading.Lock", "Enter")]
-    [Detour("System.Threading.Lock", "EnterScope")]
     [Detour("System.Threading.Lock", "TryEnter")]
     [Detour("System.Threading.ReaderWriterLockSlim", "EnterWriteLock")]
     [Detour("System.Threading.ReaderWriterLockSlim", "TryEnterWriteLock")]
@@ -34,7 +32,8 @@ internal sealed class HeldLocks
     /// <summary>Releases the references. One to the lock of a failed task would hide its unobserved exception.</summary>
     public void Forget() => _gates.Clear();
 
-    private static bool IsHeld(object gate) =>
+    /// <summary>Whether the calling thread holds a lock.</summary>
+    public static bool IsHeld(object gate) =>
         gate is Lock { IsHeldByCurrentThread: true } or ReaderWriterLockSlim { IsWriteLockHeld: true } || Monitor.IsEntered(gate);
 
     private void Add(object gate)

@@ -21,13 +21,39 @@ internal static class LockDetours
     private static void Count(object? gate)
     {
         HeldLocks.Note(gate);
-        if (Run.Entries.IsEndless(gate, Run.World.Scheduler.Turn) && !Monitor.IsEntered(gate!))
+        if (Run.Entries.IsEndless(gate, Run.World.Scheduler.Turn) && !HeldLocks.IsHeld(gate!))
         {
             Run.Waits.Pause();
         }
     }
 
-    // A contended monitor is also a Lock. Only .NET can create the result, which identifies the thread.
+    [Detour("System.Threading.Lock", "EnterScope")]
+    private static void EnterScope(object gate)
+    {
+        Count(gate);
+        LetOverdueWaiterPass(gate);
+    }
+
+    // A monitor that has been contended is also a Lock.
+    [Detour("System.Threading.Lock", "Enter")]
+    [Detour("System.Threading.Lock", "TryEnter_Outlined")]
+    private static void Enter(object gate)
+    {
+        HeldLocks.Note(gate);
+        LetOverdueWaiterPass(gate);
+    }
+
+    private static void LetOverdueWaiterPass(object gate)
+    {
+        InterceptedRun run = Run;
+        if (run.LockWaits.FindOverdue(gate, run.World.Now) is { Holder: { } holder } waiter && holder.Thread == Thread.CurrentThread
+            && gate is Lock { IsHeldByCurrentThread: false } && waiter.Process == run.Process.Incarnation && !run.World.IsUnwinding)
+        {
+            run.Waits.Suspend(() => waiter.Holder != holder);
+        }
+    }
+
+    // Only .NET can create the result, which identifies the thread.
     [Detour("System.Threading.Lock", "TryEnterSlow")]
     private static bool EnterLock(Lock gate, int milliseconds, ValueType thread, out ValueType? result)
     {
@@ -37,7 +63,7 @@ internal static class LockDetours
             return false;
         }
 
-        bool? isTaken = Take(milliseconds, gate.TryEnter, () => gate.IsHeldByCurrentThread, gate.Exit);
+        bool? isTaken = Take(gate, milliseconds);
         if (isTaken is true)
         {
             gate.Exit();
@@ -113,44 +139,47 @@ internal static class LockDetours
     }
 
     // Returns false after the timeout, and null if a thread outside the run holds the lock.
-    private static bool? Take(int milliseconds, Func<bool> tryEnter, Func<bool> isHeld, Action exit)
+    private static bool? Take(Lock gate, int milliseconds)
     {
         InterceptedRun run = Run;
-        (RunThread self, RunThread? holder) = (run.Baton.EnsureSelf(), null);
+        (RunThread self, Waiter waiter) = (run.Baton.EnsureSelf(), new Waiter(run.Process.Incarnation));
+        bool IsHeld() => gate.IsHeldByCurrentThread;
+        bool IsReleased() => waiter.Holder is { HasEnded: true } or { Process.IsAlive: false }
+            || (waiter.Holder!.Thread == Thread.CurrentThread && !IsHeld());
         bool Attempt()
         {
-            self.LockHolder = holder = null;
-            while (!tryEnter())
+            self.LockHolder = null;
+            while (!gate.TryEnter())
             {
-                holder = run.Baton.Live.Reverse().FirstOrDefault(other => other != self && run.Baton.Ask(other, isHeld));
+                RunThread? holder = run.Baton.Live.Reverse().FirstOrDefault(other => other != self && run.Baton.Ask(other, IsHeld));
                 if (holder is not { Process.IsAlive: false })
                 {
-                    self.LockHolder = milliseconds == Timeout.Infinite ? holder : null;
+                    (waiter.Holder, self.LockHolder) = (holder, milliseconds == Timeout.Infinite ? holder : null);
                     FailOnCycle(self);
                     return holder is null;
                 }
 
                 // A crash releases the locks of its process.
-                run.Baton.Ask(holder, () => ExitAll(isHeld, exit));
+                run.Baton.Ask(holder, () => ExitAll(gate));
             }
 
-            holder = null;
             return true;
         }
 
-        bool isOver = run.Waits.Wait(
-            "a lock", TimeSpan.FromMilliseconds(milliseconds), Attempt,
-            () => holder!.HasEnded || holder.Process is { IsAlive: false } || (holder.Thread == Thread.CurrentThread && !isHeld()),
-            isInterruptible: false);
-        self.LockHolder = null;
-        return !isOver ? false : isHeld() ? true : null;
+#pragma warning disable CS9216 // It only identifies the lock.
+        run.LockWaits.Add(gate, waiter, run.World.Now);
+#pragma warning restore CS9216
+        bool isOver = run.Waits.Wait("a lock", TimeSpan.FromMilliseconds(milliseconds), Attempt, IsReleased, isInterruptible: false);
+        run.LockWaits.Remove(waiter);
+        self.LockHolder = waiter.Holder = null;
+        return !isOver ? false : IsHeld() ? true : null;
     }
 
-    private static bool ExitAll(Func<bool> isHeld, Action exit)
+    private static bool ExitAll(Lock gate)
     {
-        while (isHeld())
+        while (gate.IsHeldByCurrentThread)
         {
-            exit();
+            gate.Exit();
         }
 
         return true;
@@ -171,6 +200,14 @@ internal static class LockDetours
             string waits = string.Join(", and another ", cycle.Select(Run.Waits.Describe));
             Run.Process.Machine.Fail(ViolationClass.Liveness, "liveness.deadlock", $"threads wait for each other's locks: one {waits}");
         }
+    }
+
+    /// <summary>One wait for a lock.</summary>
+    internal sealed class Waiter(Incarnation process)
+    {
+        public Incarnation Process => process;
+
+        public RunThread? Holder { get; set; }
     }
 
     // In the order of their waits.

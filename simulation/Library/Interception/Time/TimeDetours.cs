@@ -60,7 +60,7 @@ internal static class TimeDetours
     {
         InterceptedRun run = Run;
         run.World.Watchdog?.Interrupt();
-        run.Part<Readings>().Add(run.World.Scheduler);
+        run.Part<Readings>().Add(run);
         return run.Process.Machine.Clock;
     }
 
@@ -72,20 +72,30 @@ internal static class TimeDetours
 
     // The clock stands still within a step. Code that polls it would never end, so after a thousand readings each takes 100 ns, about as
     // long as a real one. After a million, each takes longer. Time passes in strides, so that one more reading by a cache changes nothing.
+    // The loop may also wait for another thread, so it pauses now and then.
     private sealed class Readings
     {
         private const int Stride = 1000;
+        private const int ReadingsPerPause = 20_000;
         private const int ReadingsPerTick = 1_000_000;
 
         private (long Turn, int Count) _latest;
 
-        public void Add(Scheduler scheduler)
+        public void Add(InterceptedRun run)
         {
-            _latest = (scheduler.Turn, _latest.Turn == scheduler.Turn ? _latest.Count + 1 : 1);
-            if (_latest.Count > Stride && _latest.Count % Stride == 0)
+            Scheduler scheduler = run.World.Scheduler;
+            int count = _latest.Turn == scheduler.Turn ? _latest.Count + 1 : 1;
+            if (count > Stride && count % Stride == 0)
             {
-                scheduler.Elapse(Stride * (1 + (_latest.Count / ReadingsPerTick)));
+                scheduler.Elapse(Stride * (1 + (count / ReadingsPerTick)));
             }
+
+            if (count % ReadingsPerPause == 0 && !StaticFields.IsInSharedInitializer && scheduler.Invariants is not { IsChecking: true })
+            {
+                run.Waits.Pause();
+            }
+
+            _latest = (scheduler.Turn, count);
         }
     }
 }

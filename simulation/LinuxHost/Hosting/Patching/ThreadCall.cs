@@ -24,7 +24,7 @@ internal enum ThreadCall
     /// <summary><c>WaitHandle.WaitOneNoCheck</c>: the handle, milliseconds.</summary>
     WaitOne = 5,
 
-    /// <summary>The slow path of <c>Monitor.Enter</c> and <c>TryEnter</c>: the lock object, milliseconds.</summary>
+    /// <summary><c>Monitor.Enter</c> and <c>TryEnter</c>: the lock object, milliseconds.</summary>
     EnterLock = 6,
 
     /// <summary><c>Monitor.Wait</c>: the lock object, milliseconds.</summary>

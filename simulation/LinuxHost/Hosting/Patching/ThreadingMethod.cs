@@ -31,8 +31,8 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.Spin, "System.Threading.Thread", "Yield", null),
         new(ThreadCall.GetState, "System.Threading.Thread", "get_ThreadState", 0),
         new(ThreadCall.Interrupt, "System.Threading.Thread", "Interrupt", 0),
-        new(ThreadCall.EnterLock, Header, "TryAcquireThinLock", 0, "Object", "Int32") { Attempt = "TryAcquireThinLock" },
-        new(ThreadCall.EnterLock, Header, "AcquireThinLock", 0, "Object") { Attempt = "TryAcquireThinLock" },
+        new(ThreadCall.EnterLock, Header, "TryAcquireThinLock", 0, "Object", "Int32"),
+        new(ThreadCall.EnterLock, Header, "AcquireThinLock", 0, "Object"),
         new(ThreadCall.ContendLock, "System.Threading.Lock", "TryEnterSlow", 0, "Int32", "Int32"),
         new(ThreadCall.WaitForPulse, "System.Threading.Monitor", "Wait", 0, "Object", "Int32"),
         new(ThreadCall.Pulse, "System.Threading.Monitor", "Pulse", 0, "Object"),
@@ -65,9 +65,6 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.Exit, "System.Environment", "Exit", null, "Int32"),
         new(ThreadCall.FailFast, "System.Environment", "FailFast", 1, "StackCrawlMark&", "String", "Exception", "String"),
     ];
-
-    /// <summary>A method of the same type that takes a lock within a timeout. The simulator is called only if the lock is held.</summary>
-    public string? Attempt { get; init; }
 
     /// <summary>Returns null if this version of the framework lacks the method.</summary>
     public MethodDefinition? Find(ModuleDefinition core)

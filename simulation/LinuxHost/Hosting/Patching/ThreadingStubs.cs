@@ -140,7 +140,6 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         bool returns = method.ReturnType.MetadataType != MetadataType.Void;
         InsertFirst(method, il =>
         [
-            .. patch.Attempt is { } attempt ? TryLock(il, core.Find(patch.Type, attempt), first) : [],
             .. Ask(il, method, patch),
             il.Create(OpCodes.Stloc, answer),
             il.Create(OpCodes.Ldloc, answer),
@@ -150,19 +149,6 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
             il.Create(method.ReturnType.MetadataType == MetadataType.Int64 ? OpCodes.Conv_I8 : OpCodes.Nop),
             il.Create(OpCodes.Ret),
         ]);
-    }
-
-    /// <summary>Returns from the method if the lock is free. A call with a zero timeout continues with the original code.</summary>
-    private static Instruction[] TryLock(ILProcessor il, MethodDefinition attempt, Instruction original)
-    {
-        bool hasTimeout = il.Body.Method == attempt;
-        Instruction held = il.Create(OpCodes.Nop);
-        return
-        [
-            il.Create(hasTimeout ? OpCodes.Ldarg_1 : OpCodes.Ldc_I4_M1), il.Create(OpCodes.Brfalse, original),
-            il.Create(OpCodes.Ldarg_0), il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Call, attempt), il.Create(OpCodes.Brfalse, held),
-            il.Create(hasTimeout ? OpCodes.Ldc_I4_1 : OpCodes.Nop), il.Create(OpCodes.Ret), held,
-        ];
     }
 
     /// <summary>

@@ -16,6 +16,7 @@ using SimGraph.Posix.Sockets;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 
 // A hosted process owns its threads, work items, timers and open descriptors. To the simulator it is an ordinary machine program written
 // against IPlatform. However it ends, none of its code runs again: its threads stay parked and their continuations are never scheduled.
@@ -89,6 +90,8 @@ internal sealed class HostedProcess : MachineProgram
     public ProcessCore Core { get; }
 
     public BusyLoops BusyLoops { get; }
+
+    public LockWaits<HostedThread> LockWaits { get; } = new();
 
     public FileMappings Mappings { get; }
 

@@ -8,16 +8,18 @@ internal static class HandleWaits
     /// <summary>Returns whether the handle was signaled. It may be the event on which a <see cref="Lock"/> parks its waiters.</summary>
     public static bool WaitOne(ThreadControl control, WaitHandle handle, int milliseconds)
     {
-        if (ThreadControl.Self!.ContendedLock is Lock awaited && CoreLibrary.EventOf(ThreadControl.Self.ContendedLock) == handle)
+        HostedThread self = ThreadControl.Self!;
+        if (self.ContendedLock is not { } contended || contended is not Lock awaited || CoreLibrary.EventOf(contended) != handle)
         {
-            object? untimed = milliseconds == Timeout.Infinite ? ThreadControl.Self.ContendedLock : null;
-            return BackgroundLoads.Shared.TryAcquire(() => handle.WaitOne(0))
-                || MonitorWaits.AwaitLock(() => awaited.IsHeldByCurrentThread, WaitForSignal, untimed);
+            return Wait(control, [handle], all: true, milliseconds) == 0;
         }
 
-        return WaitForSignal();
-
-        bool WaitForSignal() => Wait(control, [handle], all: true, milliseconds) == 0;
+        // A signal belongs to the thread that has waited longest, which only receives it after this step.
+        bool isFirst = !self.Process!.Waiting.Any(other => other.HoldsAwaitedLock is not null && other.ContendedLock == contended);
+        return (isFirst && BackgroundLoads.Shared.TryAcquire(() => handle.WaitOne(0))) || MonitorWaits.AwaitLock(
+            () => awaited.IsHeldByCurrentThread,
+            () => Block(control, [handle], all: true, new WaitLimit(milliseconds)) == 0,
+            milliseconds == Timeout.Infinite ? contended : null);
     }
 
     /// <summary>Returns the index of a signaled handle, or <see cref="WaitHandle.WaitTimeout"/>.</summary>

@@ -10,21 +10,36 @@ internal static class MonitorWaits
     /// <summary>Forgets the waits of an earlier run.</summary>
     public static void Clear() => Waits.Clear();
 
-    public static bool Enter(ThreadControl control, object subject, int milliseconds)
-    {
-        var limit = new WaitLimit(milliseconds);
-        while (!BackgroundLoads.Shared.TryAcquire(() => Monitor.TryEnter(subject)))
-        {
-            if (!AwaitLock(
-                () => Monitor.IsEntered(subject),
-                () => control.WaitInterruptibly(() => IsFree(subject), limit.Left, $"the lock of a {subject.GetType()}"),
-                milliseconds == Timeout.Infinite ? subject : null))
-            {
-                return false;
-            }
-        }
+    /// <summary>Takes a lock unless it is held, or reserved for another thread. Any thread may call this.</summary>
+    public static bool TryEnter(object subject) => !IsReserved(subject, ThreadControl.Self) && Monitor.TryEnter(subject);
 
-        return true;
+    /// <param name="wait">Blocks until a condition holds, like <see cref="ThreadControl.Wait"/>.</param>
+    /// <param name="subject">The lock.</param>
+    /// <param name="milliseconds">The timeout; negative for none.</param>
+    public static bool Enter(Func<Func<bool>, int, string, bool> wait, object subject, int milliseconds)
+    {
+        HostedThread self = ThreadControl.Self!;
+        var limit = new WaitLimit(milliseconds);
+        self.Process!.LockWaits.Add(subject, self, self.Process.Machine.World.Now);
+        try
+        {
+            while (!BackgroundLoads.Shared.TryAcquire(() => TryEnter(subject)))
+            {
+                if (!AwaitLock(
+                    () => Monitor.IsEntered(subject),
+                    () => wait(() => IsFree(subject) && !IsReserved(subject, self), limit.Left, $"the lock of a {subject.GetType()}"),
+                    milliseconds == Timeout.Infinite ? subject : null))
+                {
+                    return false;
+                }
+            }
+
+            return true;
+        }
+        finally
+        {
+            self.Process.LockWaits.Remove(self);
+        }
     }
 
     public static bool WaitForPulse(ThreadControl control, object subject, int milliseconds)
@@ -49,12 +64,7 @@ internal static class MonitorWaits
             while (depth-- > 0)
             {
                 // Not interruptible: the caller expects to hold the lock afterwards.
-                while (!Monitor.TryEnter(subject))
-                {
-                    AwaitLock(
-                        () => Monitor.IsEntered(subject),
-                        () => control.Wait(() => IsFree(subject), Timeout.Infinite, $"the lock of a {subject.GetType()}"));
-                }
+                Enter(control.Wait, subject, Timeout.Infinite);
             }
         }
     }
@@ -90,6 +100,10 @@ internal static class MonitorWaits
             self.AwaitedLock = null;
         }
     }
+
+    private static bool IsReserved(object subject, HostedThread? asking) =>
+        asking?.Process is { } process && process.LockWaits.FindOverdue(subject, process.Machine.World.Now) is { } first
+        && first != asking && !Monitor.IsEntered(subject);
 
     private static bool IsFree(object subject)
     {

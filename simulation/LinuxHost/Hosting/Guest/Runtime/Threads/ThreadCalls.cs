@@ -37,6 +37,17 @@ internal static class ThreadCalls
             return Done;
         }
 
+        // The original method rejects null, and makes the attempts that do not wait, such as the next one.
+        if ((ThreadCall)call == ThreadCall.EnterLock && (milliseconds == 0 || subject is null))
+        {
+            return Unanswered;
+        }
+
+        if ((ThreadCall)call == ThreadCall.EnterLock && MonitorWaits.TryEnter(subject!))
+        {
+            return Done;
+        }
+
         using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();
         if ((ThreadCall)call == ThreadCall.GetState)
         {
@@ -194,7 +205,7 @@ internal static class ThreadCalls
             Flag(other.HasEnded || control.WaitInterruptibly(() => other.HasEnded, milliseconds, $"thread '{other.Name}' to end")),
         ThreadCall.WaitForPulse when Monitor.IsEntered(subject!) => Flag(MonitorWaits.WaitForPulse(control, subject!, milliseconds)),
         _ when milliseconds == 0 => Unanswered,
-        ThreadCall.EnterLock => Flag(MonitorWaits.Enter(control, subject!, milliseconds)),
+        ThreadCall.EnterLock => Flag(MonitorWaits.Enter(control.WaitInterruptibly, subject!, milliseconds)),
         ThreadCall.WaitOne => Flag(HandleWaits.WaitOne(control, (WaitHandle)subject!, milliseconds)),
         ThreadCall.WaitAny or ThreadCall.WaitAll => HandleWaits.Wait(
             control, subject as WaitHandle[] ?? HandleWaits.Borrow((SafeWaitHandle[])subject!), call == ThreadCall.WaitAll, milliseconds),
