@@ -32,9 +32,9 @@ public sealed class ThreadTests
     });
 
     [Fact]
-    public void A_loop_that_polls_under_a_lock_object_lets_others_run() => Runs.Passing(static _ =>
+    public void A_loop_that_polls_under_several_locks_lets_others_run() => Runs.Passing(static _ =>
     {
-        (Lock gate, bool isDone, bool hasSeen) = (new(), false, false);
+        (Lock gate, object monitor, bool isDone, bool hasSeen) = (new(), new(), false, false);
         Start(() =>
         {
             Thread.Sleep(1);
@@ -46,6 +46,9 @@ public sealed class ThreadTests
             {
                 hasSeen = isDone;
             }
+
+            Monitor.Enter(monitor);
+            Monitor.Exit(monitor);
         }
 
         Assert.True(hasSeen);
@@ -57,8 +60,29 @@ public sealed class ThreadTests
     [InlineData(false)]
     public void A_loop_that_keeps_taking_a_lock_yields_it_to_a_thread_that_has_waited_for_100_ms(bool isMonitor) => Runs.Passing(_ =>
     {
-        Assert.InRange(HostedPrograms.LockLoops.Measure(isMonitor, sleeps: true), 10, 140);
-        Assert.InRange(HostedPrograms.LockLoops.Measure(isMonitor, sleeps: false), 10, 140);
+        Assert.All(HostedPrograms.LockLoops.Measure(isMonitor), static milliseconds => Assert.InRange(milliseconds, 10, 140));
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public void An_invariant_that_meets_a_held_lock_does_not_wait_for_it() => Runs.Passing(static (world, _) =>
+    {
+        var gate = new Lock();
+        world.AddInvariant("locks", () =>
+        {
+            lock (gate)
+            {
+                return true;
+            }
+        });
+        for (int round = 0; round < 2; round++)
+        {
+            lock (gate)
+            {
+                Thread.Sleep(200);
+            }
+        }
+
         return Task.CompletedTask;
     });
 

@@ -62,8 +62,6 @@ internal sealed class InterceptedRun : IInterception
 
     public LockEntries Entries { get; } = new();
 
-    public LockWaits<LockDetours.Waiter> LockWaits { get; } = new();
-
     public PoolSteps Pool { get; }
 
     public InlineContinuations Continuations { get; }

@@ -67,6 +67,10 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
         static milliseconds => Assert.InRange(milliseconds, 10, 140));
 
     [Fact]
+    public void A_static_constructor_does_not_wait_for_a_free_lock() =>
+        Assert.Equal(["initialized", "initialized"], Run([BuiltPrograms.Hosted, "locking-initializer"], findsRaces: false).Lines);
+
+    [Fact]
     public void A_race_in_a_project_without_symbols_names_its_method()
     {
         RaceWarning race = Assert.Single(Run([CopyProgramWithoutSymbols([]), "races", "Racy.LockOnOneSide"]).Result.Races);

@@ -5,8 +5,42 @@ namespace SimGraph.HostedPrograms;
 /// <summary>Loops that release a lock only for a moment. .NET reserves the lock for a thread that has waited for 100 ms.</summary>
 internal static class LockLoops
 {
-    /// <summary>Returns the milliseconds until another thread has had the lock, or about 5,000 if it never gets it.</summary>
-    public static long Measure(bool isMonitor, bool sleeps)
+    private static readonly object SharedGate = new();
+
+    /// <summary>For each kind of loop, the milliseconds until another thread has had the lock; about 5,000 if it never gets it.</summary>
+    public static long[] Measure(bool isMonitor) =>
+    [
+        Measure(isMonitor, sleeps: true, tries: false), Measure(isMonitor, sleeps: false, tries: false),
+        Measure(isMonitor, sleeps: true, tries: true),
+    ];
+
+    public static int Print()
+    {
+        Console.WriteLine(string.Join(' ', [.. Measure(isMonitor: true), .. Measure(isMonitor: false)]));
+        return 0;
+    }
+
+    /// <summary>A static constructor takes a free lock that is reserved for a thread which needs the same class.</summary>
+    public static int Initialize()
+    {
+        var other = new Thread(static () =>
+        {
+            Monitor.Enter(SharedGate);
+            Monitor.Exit(SharedGate);
+            Console.WriteLine(Initialized.Text);
+        });
+        lock (SharedGate)
+        {
+            other.Start();
+            Thread.Sleep(200);
+        }
+
+        Console.WriteLine(Initialized.Text);
+        other.Join();
+        return 0;
+    }
+
+    private static long Measure(bool isMonitor, bool sleeps, bool tries)
     {
         (object monitor, Lock gate) = (new(), new());
         var watch = Stopwatch.StartNew();
@@ -17,7 +51,7 @@ internal static class LockLoops
             Locked(() => isDone = true);
         });
         other.Start();
-        while (!Locked(Work))
+        while (!(tries ? Tried() : Locked(Work)))
         {
         }
 
@@ -32,6 +66,20 @@ internal static class LockLoops
             }
 
             return isDone || watch.ElapsedMilliseconds > 5_000;
+        }
+
+        bool Tried()
+        {
+            if (!(isMonitor ? Monitor.TryEnter(monitor) : gate.TryEnter()))
+            {
+                Thread.Sleep(1);
+                return false;
+            }
+
+            bool isOver = Work();
+            Action exit = isMonitor ? () => Monitor.Exit(monitor) : gate.Exit;
+            exit();
+            return isOver;
         }
 
         bool Locked(Func<bool> body)
@@ -51,9 +99,16 @@ internal static class LockLoops
         }
     }
 
-    public static int Print()
+    private static class Initialized
     {
-        Console.WriteLine(string.Join(' ', Measure(true, true), Measure(true, false), Measure(false, true), Measure(false, false)));
-        return 0;
+        static Initialized()
+        {
+            lock (SharedGate)
+            {
+                Text = "initialized";
+            }
+        }
+
+        public static string Text { get; }
     }
 }

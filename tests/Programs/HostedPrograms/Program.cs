@@ -61,6 +61,7 @@ return args[0] switch
     "spin-after-polling" => Clocks.SpinAfterPolling(),
     "polling-initializer" => Clocks.PollInInitializer(),
     "lock-loops" => LockLoops.Print(),
+    "locking-initializer" => LockLoops.Initialize(),
     "trust" => Certificates.PrintTrusted(),
     "polled" => await Polling.ServeAsync(args[1][0]),
     "poll" => await Polling.PollAsync(Number(1), args[2..]),

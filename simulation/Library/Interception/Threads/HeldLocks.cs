@@ -16,8 +16,6 @@ internal sealed class HeldLocks
     /// <summary>Must be asked on the thread itself.</summary>
     public bool IsAnyHeld => _gates.Exists(IsHeld);
 
-    [Detour("System.Threading.Monitor", "TryEnter")]
-    [Detour("System.Threading.Lock", "TryEnter")]
     [Detour("System.Threading.ReaderWriterLockSlim", "EnterWriteLock")]
     [Detour("System.Threading.ReaderWriterLockSlim", "TryEnterWriteLock")]
     public static void Note(object? gate)

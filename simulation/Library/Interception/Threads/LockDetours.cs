@@ -11,50 +11,46 @@ namespace SimGraph.Simulation.Interception.Threads;
 internal static class LockDetours
 {
     private const string MonitorType = "System.Threading.Monitor";
+    private const string LockType = "System.Threading.Lock";
 
     private static readonly MethodInfo SlowPath = RuntimeMembers.Method(typeof(Lock), "TryEnterSlow");
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
-    // A loop that only takes one lock again and again waits for another thread, which a real computer would run beside it.
-    [Detour(MonitorType, "Enter")]
-    private static void Count(object? gate)
-    {
-        HeldLocks.Note(gate);
-        if (Run.Entries.IsEndless(gate, Run.World.Scheduler.Turn) && !HeldLocks.IsHeld(gate!))
-        {
-            Run.Waits.Pause();
-        }
-    }
-
-    [Detour("System.Threading.Lock", "EnterScope")]
-    private static void EnterScope(object gate)
-    {
-        Count(gate);
-        LetOverdueWaiterPass(gate);
-    }
-
     // A monitor that has been contended is also a Lock.
-    [Detour("System.Threading.Lock", "Enter")]
-    [Detour("System.Threading.Lock", "TryEnter_Outlined")]
-    private static void Enter(object gate)
+    [Detour(MonitorType, "Enter")]
+    [Detour(MonitorType, "TryEnter")]
+    [Detour(LockType, "Enter")]
+    [Detour(LockType, "EnterScope")]
+    [Detour(LockType, "TryEnter")]
+    [Detour(LockType, "TryEnter_Outlined")]
+    private static void LetOthersPass(object? gate)
     {
         HeldLocks.Note(gate);
-        LetOverdueWaiterPass(gate);
-    }
-
-    private static void LetOverdueWaiterPass(object gate)
-    {
         InterceptedRun run = Run;
-        if (run.LockWaits.FindOverdue(gate, run.World.Now) is { Holder: { } holder } waiter && holder.Thread == Thread.CurrentThread
-            && gate is Lock { IsHeldByCurrentThread: false } && waiter.Process == run.Process.Incarnation && !run.World.IsUnwinding)
+        if (gate is null || !run.Waits.CanPause)
         {
-            run.Waits.Suspend(() => waiter.Holder != holder);
+            return;
+        }
+
+        // A loop that takes a lock again and again waits for another thread, which a real computer would run beside it.
+        if (run.Entries.IsEndless(gate, run.World.Scheduler.Turn) && !HeldLocks.IsHeld(gate))
+        {
+            run.Waits.Pause();
+        }
+
+        if (gate is Lock && run.Process.LockWaits.FindOverdue(gate, run.World.Now) is { Holder: { } holder } waiter
+            && holder.Thread == Thread.CurrentThread && !HeldLocks.IsHeld(gate))
+        {
+            AwaitAttempt(waiter, holder);
         }
     }
+
+    // The closure is created here, so that other entries allocate nothing.
+    private static void AwaitAttempt(Waiter waiter, RunThread holder) => Run.Waits.Suspend(() => waiter.Holder != holder);
 
     // Only .NET can create the result, which identifies the thread.
-    [Detour("System.Threading.Lock", "TryEnterSlow")]
+    [Detour(LockType, "TryEnterSlow")]
     private static bool EnterLock(Lock gate, int milliseconds, ValueType thread, out ValueType? result)
     {
         result = null;
@@ -142,7 +138,7 @@ internal static class LockDetours
     private static bool? Take(Lock gate, int milliseconds)
     {
         InterceptedRun run = Run;
-        (RunThread self, Waiter waiter) = (run.Baton.EnsureSelf(), new Waiter(run.Process.Incarnation));
+        (RunThread self, Waiter waiter) = (run.Baton.EnsureSelf(), new Waiter());
         bool IsHeld() => gate.IsHeldByCurrentThread;
         bool IsReleased() => waiter.Holder is { HasEnded: true } or { Process.IsAlive: false }
             || (waiter.Holder!.Thread == Thread.CurrentThread && !IsHeld());
@@ -166,13 +162,20 @@ internal static class LockDetours
             return true;
         }
 
+        LockWaits<Waiter> waits = run.Process.LockWaits;
 #pragma warning disable CS9216 // It only identifies the lock.
-        run.LockWaits.Add(gate, waiter, run.World.Now);
+        waits.Add(gate, waiter, run.World.Now);
 #pragma warning restore CS9216
-        bool isOver = run.Waits.Wait("a lock", TimeSpan.FromMilliseconds(milliseconds), Attempt, IsReleased, isInterruptible: false);
-        run.LockWaits.Remove(waiter);
-        self.LockHolder = waiter.Holder = null;
-        return !isOver ? false : IsHeld() ? true : null;
+        try
+        {
+            bool isOver = run.Waits.Wait("a lock", TimeSpan.FromMilliseconds(milliseconds), Attempt, IsReleased, isInterruptible: false);
+            return !isOver ? false : IsHeld() ? true : null;
+        }
+        finally
+        {
+            waits.Remove(waiter);
+            self.LockHolder = waiter.Holder = null;
+        }
     }
 
     private static bool ExitAll(Lock gate)
@@ -203,10 +206,8 @@ internal static class LockDetours
     }
 
     /// <summary>One wait for a lock.</summary>
-    internal sealed class Waiter(Incarnation process)
+    internal sealed class Waiter
     {
-        public Incarnation Process => process;
-
         public RunThread? Holder { get; set; }
     }
 

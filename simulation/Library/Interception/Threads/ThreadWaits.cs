@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Threads;
 
@@ -13,6 +14,10 @@ internal sealed class ThreadWaits(InterceptedRun run)
 
     /// <summary>Counts the signals of wait handles, so that a waiter need not ask the system after each step.</summary>
     public long Signals { get; private set; }
+
+    /// <summary>Whether the calling thread may let others run at a call that does not ask to wait.</summary>
+    public bool CanPause =>
+        Scheduler.Invariants is not { IsChecking: true } && !StaticFields.IsInSharedInitializer && !run.World.IsUnwinding;
 
     private Baton Baton => run.Baton;
 

@@ -90,7 +90,7 @@ internal static class TimeDetours
                 scheduler.Elapse(Stride * (1 + (count / ReadingsPerTick)));
             }
 
-            if (count % ReadingsPerPause == 0 && !StaticFields.IsInSharedInitializer && scheduler.Invariants is not { IsChecking: true })
+            if (count % ReadingsPerPause == 0 && run.Waits.CanPause)
             {
                 run.Waits.Pause();
             }

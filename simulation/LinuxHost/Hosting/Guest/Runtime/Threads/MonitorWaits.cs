@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 
@@ -11,7 +13,16 @@ internal static class MonitorWaits
     public static void Clear() => Waits.Clear();
 
     /// <summary>Takes a lock unless it is held, or reserved for another thread. Any thread may call this.</summary>
-    public static bool TryEnter(object subject) => !IsReserved(subject, ThreadControl.Self) && Monitor.TryEnter(subject);
+    public static bool TryEnter(object subject) => !MustWait(subject) && Monitor.TryEnter(subject);
+
+    /// <summary>Called before an attempt without a timeout. A loop of such attempts would never let the waiting thread run.</summary>
+    public static void YieldIfReserved(ThreadControl control, object subject)
+    {
+        if (MustWait(subject))
+        {
+            control.WaitInComputation(static () => true, Timeout.Infinite, "its turn");
+        }
+    }
 
     /// <param name="wait">Blocks until a condition holds, like <see cref="ThreadControl.Wait"/>.</param>
     /// <param name="subject">The lock.</param>
@@ -101,6 +112,10 @@ internal static class MonitorWaits
         }
     }
 
+    // A thread that waits in a static constructor would block every other user of its class, outside the simulation.
+    private static bool MustWait(object subject) => IsReserved(subject, ThreadControl.Self) && Caller.Process is not null
+        && Caller.Unsimulated(static () => InnerFrames.Find(static method => method is { IsStatic: true, Name: ".cctor" })) is null;
+
     private static bool IsReserved(object subject, HostedThread? asking) =>
         asking?.Process is { } process && process.LockWaits.FindOverdue(subject, process.Machine.World.Now) is { } first
         && first != asking && !Monitor.IsEntered(subject);
@@ -108,7 +123,7 @@ internal static class MonitorWaits
     private static bool IsFree(object subject)
     {
         // This may run on an idle worker whose last work item has kept the lock.
-        if (Monitor.IsEntered(subject) || !Monitor.TryEnter(subject))
+        if (Monitor.IsEntered(subject) || !Caller.Unsimulated(() => Monitor.TryEnter(subject)))
         {
             return false;
         }

@@ -37,15 +37,9 @@ internal static class ThreadCalls
             return Done;
         }
 
-        // The original method rejects null, and makes the attempts that do not wait, such as the next one.
-        if ((ThreadCall)call == ThreadCall.EnterLock && (milliseconds == 0 || subject is null))
+        if ((ThreadCall)call == ThreadCall.EnterLock && AnswerUncontended(subject, milliseconds) is { } answer)
         {
-            return Unanswered;
-        }
-
-        if ((ThreadCall)call == ThreadCall.EnterLock && MonitorWaits.TryEnter(subject!))
-        {
-            return Done;
+            return answer;
         }
 
         using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();
@@ -55,6 +49,22 @@ internal static class ThreadCalls
         }
 
         return Dispatch(call, subject, milliseconds);
+    }
+
+    // Every entry of a monitor comes here. The original method rejects null, and makes the attempts that have no timeout.
+    private static int? AnswerUncontended(object? gate, int milliseconds)
+    {
+        if (gate is not null && milliseconds != 0)
+        {
+            return MonitorWaits.TryEnter(gate) ? Done : null;
+        }
+
+        if (gate is not null)
+        {
+            MonitorWaits.YieldIfReserved(s_control!, gate);
+        }
+
+        return Unanswered;
     }
 
     private static int Dispatch(int call, object? subject, int milliseconds)
