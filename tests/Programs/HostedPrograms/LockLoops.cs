@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace SimGraph.HostedPrograms;
 
 /// <summary>Loops that release a lock only for a moment. .NET reserves the lock for a thread that has waited for 100 ms.</summary>
+/// <remarks>The tests run these only in simulations, so each sleep takes virtual time.</remarks>
 internal static class LockLoops
 {
     private static readonly object SharedGate = new();

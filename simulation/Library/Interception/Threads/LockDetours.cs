@@ -1,5 +1,6 @@
-// The locks are the real ones, and a free one costs nothing. These detours only keep a thread from blocking in the operating system while
-// it has the baton. A lock that a thread outside the run holds is really waited for. Every other lock of .NET ends in these methods.
+// The locks are the real ones. These detours keep a thread from blocking in the operating system while it has the baton, and keep a loop
+// from starving the other threads. A lock that a thread outside the run holds is really waited for. Every other lock of .NET ends in these
+// methods.
 
 using System.Reflection;
 using SimGraph.Simulation.Kernel;
@@ -163,7 +164,7 @@ internal static class LockDetours
         }
 
         LockWaits<Waiter> waits = run.Process.LockWaits;
-#pragma warning disable CS9216 // It only identifies the lock.
+#pragma warning disable CS9216 // The object serves only as a key, and is never locked as a monitor.
         waits.Add(gate, waiter, run.World.Now);
 #pragma warning restore CS9216
         try

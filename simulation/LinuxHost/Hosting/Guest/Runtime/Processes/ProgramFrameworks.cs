@@ -33,7 +33,7 @@ internal sealed class ProgramFrameworks
 
     /// <summary>
     /// Returns a folder that stands for <see cref="Runtime"/>. The runtime uses precompiled code only once per file path, so each process
-    /// loads the frameworks through its own links. Without them it is only slower.
+    /// loads the frameworks through its own links. If they cannot be created, this returns the runtime itself.
     /// </summary>
     public string CreateLinks(int number)
     {

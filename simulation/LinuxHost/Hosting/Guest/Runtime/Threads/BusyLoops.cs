@@ -136,7 +136,7 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     }
 
     /// <summary>The latest busy loop of a thread.</summary>
-    /// <param name="Owner">Stands for its process.</param>
+    /// <param name="Owner">Identifies its process.</param>
     /// <param name="Round">The number of calls that earned its latest pause, which differs for each kind of call.</param>
     /// <param name="Since">When it began.</param>
     /// <param name="Resumed">When it last resumed.</param>

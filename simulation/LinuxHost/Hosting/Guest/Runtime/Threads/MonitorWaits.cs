@@ -15,7 +15,7 @@ internal static class MonitorWaits
     /// <summary>Takes a lock unless it is held, or reserved for another thread. Any thread may call this.</summary>
     public static bool TryEnter(object subject) => !MustWait(subject) && Monitor.TryEnter(subject);
 
-    /// <summary>Called before an attempt without a timeout. A loop of such attempts would never let the waiting thread run.</summary>
+    /// <summary>Called before an attempt with a timeout of zero. A loop of those would never let the waiting thread run.</summary>
     public static void YieldIfReserved(ThreadControl control, object subject)
     {
         if (MustWait(subject))
@@ -24,6 +24,7 @@ internal static class MonitorWaits
         }
     }
 
+    /// <summary>Waits for a lock and takes it. Returns false after the timeout.</summary>
     /// <param name="wait">Blocks until a condition holds, like <see cref="ThreadControl.Wait"/>.</param>
     /// <param name="subject">The lock.</param>
     /// <param name="milliseconds">The timeout; negative for none.</param>

@@ -51,7 +51,7 @@ internal static class ThreadCalls
         return Dispatch(call, subject, milliseconds);
     }
 
-    // Every entry of a monitor comes here. The original method rejects null, and makes the attempts that have no timeout.
+    // Every entry of a monitor comes here. The original method rejects null, and handles a timeout of zero.
     private static int? AnswerUncontended(object? gate, int milliseconds)
     {
         if (gate is not null && milliseconds != 0)
