@@ -6,10 +6,9 @@ using Orleans.Hosting;
 using Orleans.Runtime;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Testing;
 using Xunit;
 
-namespace SimGraph.Tests.Interception;
+namespace SimGraph.Tests.Packages;
 
 /// <summary>A grain that counts its calls.</summary>
 public interface ICounterGrain : IGrainWithIntegerKey
@@ -22,7 +21,8 @@ public interface ICounterGrain : IGrainWithIntegerKey
 public sealed class OrleansTests
 {
     [Fact]
-    public void Each_grain_has_one_activation_after_the_faults() => SimulationTest.Run(
+    public void Each_grain_has_one_activation_after_the_faults() => PackageTest.Passes(
+        "Orleans",
         static async (world, harness) =>
         {
             // A silo that is stopped during its start leaves its loops and sockets.
@@ -47,8 +47,7 @@ public sealed class OrleansTests
             int[] counts = await Task.WhenAll(Enumerable.Range(0, 20).Select(call => factory.GetGrain<ICounterGrain>(call / 2).AddAsync()));
             Assert.All(counts.Chunk(2), static pair => Assert.Equal([1, 2], pair.Order()));
             Array.ForEach(silos, static silo => silo.Crash());
-        },
-        options: new() { Seeds = 2 });
+        });
 
     private static async Task RunSiloAsync(TaskCompletionSource<IGrainFactory> grains, CancellationToken stop)
     {

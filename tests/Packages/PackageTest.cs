@@ -1,0 +1,108 @@
+using System.Runtime.CompilerServices;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
+using Xunit;
+
+namespace SimGraph.Tests.Packages;
+
+/// <summary>Runs the scenario of a package with the seeds from 1 to <c>SIMGRAPH_PACKAGE_SEEDS</c>.</summary>
+internal static class PackageTest
+{
+    private const int DefaultSeeds = 2;
+
+    /// <summary>A plan of a stop is much shorter than a scenario, and many plans have no call or no fault.</summary>
+    private const int PlansPerSeed = 3;
+
+    private static readonly int Seeds = NightlySettings.Read("SIMGRAPH_PACKAGE_SEEDS", DefaultSeeds);
+
+    /// <summary>Whether a variable such as <c>SIMGRAPH_SEED</c> asks for one run with its report, or a command for the scenario.</summary>
+    private static bool IsRunSelected => ScenarioCollector.IsCollecting
+        || TestVariables.Read(Environment.GetEnvironmentVariable) is { Seed: not null } or { Recording: not null };
+
+    /// <summary>Requires that every seed passes.</summary>
+    public static void Passes(string package, Func<World, IPlatform, Task> scenario, [CallerMemberName] string test = "") =>
+        Check(package, ScenarioOf(() => SimulationTest.Run(scenario, test: test)), Seeds, bug: null, test);
+
+    /// <summary>Requires that some seed shows a bug of the package, and that none fails otherwise.</summary>
+    public static void Finds(
+        string package, ExpectedFailure bug, Func<World, IPlatform, Task> scenario, [CallerMemberName] string test = "") =>
+        Check(package, ScenarioOf(() => SimulationTest.Run(scenario, test: test)), Seeds, bug, test);
+
+    /// <summary>Judges the plans of a <see cref="StopTest"/> like <see cref="Passes"/>, or with a bug like <see cref="Finds"/>.</summary>
+    public static void Stops<T>(
+        string package,
+        Func<IPlatform, T> create,
+        StopTestOptions<T> options,
+        ExpectedFailure? bug = null,
+        [CallerMemberName] string test = "")
+        where T : notnull =>
+        Check(package, ScenarioOf(() => StopTest.Run(create, options, test)), Seeds * PlansPerSeed, bug, test);
+
+    private static IScenario ScenarioOf(Action entryPoint)
+    {
+        IScenario? scenario = null;
+        ScenarioCollector.Collect(entryPoint, subject => scenario = (IScenario)subject);
+        return scenario!;
+    }
+
+    private static void Check(string package, IScenario scenario, int seeds, ExpectedFailure? bug, string test)
+    {
+        KnownFailures.Entry[] known = KnownFailures.Of(package);
+        if ((bug is null && known is []) || IsRunSelected)
+        {
+            // A new process compiles .NET and the package again, which costs more than the default seeds do.
+            SimulationTest.Run(scenario, options: new() { Seeds = seeds, RepeatsInNewProcess = Seeds > DefaultSeeds }, test: test);
+            return;
+        }
+
+        CheckEachSeed(scenario, seeds, bug, known);
+        Assert.SkipWhen(known is not [], string.Join('\n', known));
+    }
+
+    // SimulationTest ends soon after the first failure, so an expected one would hide the later seeds.
+    private static void CheckEachSeed(IScenario scenario, int seeds, ExpectedFailure? bug, KnownFailures.Entry[] known)
+    {
+        List<string> problems = [];
+        List<KeyValuePair<string, long>> counters = [];
+        bool hasFoundBug = false;
+        foreach (int seed in Enumerable.Range(1, seeds).Union(known.Select(static entry => entry.Seeds?[0] ?? 1)))
+        {
+            Violation[] found = ViolationsOf(scenario, (ulong)seed, known.Min(static entry => entry.StepsMax), counters);
+            ExpectedFailure[] listed = [.. known.Where(entry => entry.Covers(seed)).Select(static entry => entry.Failure)];
+            bool IsBug(Violation violation) => bug?.Matches(violation) == true;
+
+            hasFoundBug |= found.Any(IsBug);
+            problems.AddRange(listed.Where(failure => !found.Any(failure.Matches))
+                .Select(failure => $"Seed {seed} no longer ends in {failure}. Update {nameof(KnownFailures)}."));
+            problems.AddRange(found.Where(violation => !IsBug(violation) && !listed.Any(failure => failure.Matches(violation)))
+                .Select(violation => $"{TestVariables.SeedName}={seed} ends in {violation.Name}: {violation.Message}"));
+        }
+
+        if (bug is not null && !hasFoundBug)
+        {
+            problems.Add($"No seed ends in {bug}.");
+        }
+
+        if (Premises.ShortcomingOf(counters) is { } shortcoming)
+        {
+            problems.Add($"The test is inconclusive: {shortcoming}.");
+        }
+
+        Assert.True(problems is [], string.Join("\n\n", problems));
+    }
+
+    private static Violation[] ViolationsOf(IScenario scenario, ulong seed, long? stepsMax, List<KeyValuePair<string, long>> counters)
+    {
+        if (stepsMax is { } limit && scenario.Run(new() { Seed = seed, StopAtStep = limit }).Result is { Stopped: true } cut)
+        {
+            return [new(ViolationClass.Liveness, "liveness.step-limit", $"the run exceeded {limit} steps", cut.Steps, cut.VirtualTime)];
+        }
+
+        CampaignReport report = new Explorer(scenario, new() { FromSeed = seed, Seeds = 1, Jobs = 1 }).Run(CancellationToken.None);
+        Assert.Equal(1, report.Runs);
+        counters.AddRange(report.Counters);
+        return [.. report.Violations.Select(static group => group.First).Union(report.Findings.Select(static finding => finding.First))];
+    }
+}
