@@ -29,6 +29,14 @@ public sealed class TaskScopeScenarios
         Assert.Empty(scope.SnapshotAlive());
     }, Sample.Of("scope stopped while it spawns", Schedules));
 
+    [Fact]
+    public void A_completed_task_is_not_alive() => CoyoteTest.Run(async _ =>
+    {
+        await using var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
+        await scope.Run("work", static _ => Task.CompletedTask).Completion;
+        Assert.Empty(scope.SnapshotAlive());
+    }, Sample.Of("completed task", Schedules));
+
     [Fact, Slow]
     public void A_scope_stopped_by_two_tasks_while_it_spawns() => CoyoteTest.Run(async _ =>
     {

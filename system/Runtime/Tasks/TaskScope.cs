@@ -137,12 +137,7 @@ public sealed class TaskScope : IAsyncDisposable
     }
 
     /// <summary>Returns the live tasks of this scope and its descendants, oldest first within each scope.</summary>
-    public IReadOnlyList<ScopedTask> SnapshotAlive()
-    {
-        var alive = new List<ScopedTask>();
-        CollectAlive(alive);
-        return alive;
-    }
+    public IReadOnlyList<ScopedTask> SnapshotAlive() => [.. SnapshotListed().Where(static task => !task.Completion.IsCompleted)];
 
     /// <summary>Stops with the <see cref="DefaultStopLimit"/>.</summary>
     /// <exception cref="StopTimeoutException">Tasks outlived the limit; the scope stays closed and a later call waits again.</exception>
@@ -164,7 +159,7 @@ public sealed class TaskScope : IAsyncDisposable
         TimeSpan half = limit / 2;
         while (!await _ended.WaitAsync(_host.Clock, half) && !await _ended.WaitAsync(_host.Clock, limit - half))
         {
-            IReadOnlyList<ScopedTask> alive = SnapshotAlive();
+            IReadOnlyList<ScopedTask> alive = SnapshotListed();
             if (alive.Count > 0)
             {
                 throw new StopTimeoutException(Path, limit, alive);
@@ -285,18 +280,18 @@ public sealed class TaskScope : IAsyncDisposable
         _ended.Set();
     }
 
-    private void CollectAlive(List<ScopedTask> alive)
+    /// <summary>Returns the tasks that a stop waits for. A completed task stays listed until its continuations have returned.</summary>
+    private List<ScopedTask> SnapshotListed()
     {
+        List<ScopedTask> listed;
         TaskScope[] children;
         lock (_gate)
         {
-            alive.AddRange(_tasks);
+            listed = [.. _tasks];
             children = [.. _children];
         }
 
-        foreach (TaskScope child in children)
-        {
-            child.CollectAlive(alive);
-        }
+        listed.AddRange(children.SelectMany(static child => child.SnapshotListed()));
+        return listed;
     }
 }
