@@ -170,15 +170,17 @@ public sealed class ReportTests
         }
     }
 
-    // The console belongs to the process, so a process of its own shows what a pass prints.
     [Fact]
-    public async Task A_pass_says_if_no_threads_ran_concurrently()
+    public async Task A_pass_says_if_no_threads_ran_concurrently_but_not_on_the_console()
     {
+        const string Caveat = "No two threads ever ran concurrently";
         CoyoteTest.Run(static async platform => await Task.Run(static () => Hour.Ticks), Failures.Few);
+        Assert.Contains(Caveat, TestContext.Current.TestOutputHelper!.Output, StringComparison.Ordinal);
+
+        // The console belongs to the process, so a process of its own shows what a pass prints there.
         if (Environment.GetEnvironmentVariable("SIMGRAPH_COYOTE_SEED") is null)
         {
-            string output = await Failures.RunAgainAsync("SIMGRAPH_COYOTE_SEED", "1");
-            Assert.Contains("No two threads ever ran concurrently", output, StringComparison.Ordinal);
+            Assert.DoesNotContain(Caveat, await Failures.RunAgainAsync("SIMGRAPH_COYOTE_SEED", "1"), StringComparison.Ordinal);
         }
     }
 

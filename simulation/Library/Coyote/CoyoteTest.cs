@@ -67,7 +67,7 @@ public static class CoyoteTest
                 throw new SimulationFailedException(text, violation, seed);
             }
 
-            Console.WriteLine(text);
+            TestOutput.WriteLine(text);
         }
     }
 }

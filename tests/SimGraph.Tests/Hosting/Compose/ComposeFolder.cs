@@ -1,4 +1,5 @@
 using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -21,6 +22,9 @@ internal sealed class ComposeFolder : IDisposable
 
     public Dictionary<string, string> Variables { get; } = [];
 
+    /// <summary>Finds images by <see cref="Variables"/>, and prints no progress.</summary>
+    public ImageFinder Finder => new(Variables.GetValueOrDefault, static _ => { }, TestContext.Current.CancellationToken);
+
     public string PathOf(string name) => Path.Join(_folder.Path, name);
 
     public void Write(string name, string text)
@@ -29,7 +33,8 @@ internal sealed class ComposeFolder : IDisposable
         File.WriteAllText(PathOf(name), text);
     }
 
-    public HostedSystem LoadFiles(params string[] names) => SystemReader.Read([.. names.Select(PathOf)], Variables.GetValueOrDefault);
+    public HostedSystem LoadFiles(params string[] names) =>
+        SystemReader.Read([.. names.Select(PathOf)], Variables.GetValueOrDefault, images: Finder);
 
     /// <summary>Loads the texts as <c>1.yaml</c>, <c>2.yaml</c> and so on, after a file with the workload <c>test</c>.</summary>
     public HostedSystem Load(params string[] texts)

@@ -15,7 +15,7 @@ public abstract class ImageTestBase : IDisposable
 
     private protected ComposeFolder Folder { get; } = new();
 
-    private protected ImageFinder Finder => new(Folder.Variables.GetValueOrDefault, Ignore, TestContext.Current.CancellationToken);
+    private protected ImageFinder Finder => Folder.Finder;
 
     public void Dispose()
     {
