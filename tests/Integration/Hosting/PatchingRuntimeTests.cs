@@ -81,6 +81,23 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public async Task A_process_whose_links_cannot_be_created_uses_the_runtime_itself()
+    {
+        // Root can write to a read-only folder, so a file takes the place of the folder.
+        string runtime = Path.GetDirectoryName(fixture.Runtime.Dotnet)!;
+        string links = Directory.CreateDirectory(Path.Join(runtime, "links")).FullName;
+        await using FileStream obstacle = File.Create(Path.Join(links, $"{LinksInside.Number}"), 1, FileOptions.DeleteOnClose);
+
+        string[] arguments = ["exec", "--runtimeconfig", Path.ChangeExtension(BuiltPrograms.Hosted, ".runtimeconfig.json")];
+        var start = new ProcessStartInfo(fixture.Runtime.Dotnet, [.. arguments, typeof(PrivateRuntime).Assembly.Location]);
+        start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(LinksInside).Assembly.Location;
+        start.Environment[LinksInside.Variable] = BuiltPrograms.Hosted;
+        (int exitCode, string output, string error) = await TestProcess.RunAsync(start);
+        Assert.True(exitCode == 0, error);
+        Assert.Equal(Path.GetFileName(runtime), Path.GetFileName(output));
+    }
+
+    [Fact]
     public void A_patched_assembly_is_precompiled()
     {
         InstalledPrograms.RequireThat(fixture.Runtime.Compiler is not null, ReadyToRunCompiler.Package);

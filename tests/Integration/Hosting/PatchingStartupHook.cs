@@ -6,5 +6,14 @@ using SimGraph.Tests.Hosting;
 /// </summary>
 internal static class StartupHook
 {
-    public static void Initialize() => SimulatorInside.Run();
+    public static void Initialize()
+    {
+        if (Environment.GetEnvironmentVariable(LinksInside.Variable) is { } program)
+        {
+            LinksInside.Print(program);
+            Environment.Exit(0);
+        }
+
+        SimulatorInside.Run();
+    }
 }
