@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
+using SimGraph.Tests.Simulation;
 using StopTable;
 using Xunit;
 
@@ -8,17 +9,16 @@ namespace SimGraph.Tests.Interception;
 public sealed class StopTableTests
 {
     [Theory, MemberData(nameof(StopCase.Names), MemberType = typeof(StopCase))]
-    public void A_stop_property_has_the_verdict_of_the_table(string row) => StopCase.Named(row).Check((allows, accepted) => StopTest.Run(
-        _ => StopCase.Named(row).Create(),
-        new()
+    public void A_stop_property_has_the_verdict_of_the_table(string row) => StopCase.Named(row).Check((allows, accepted) => VerdictOnly.Run(
+        plans: 10,
+        () => StopTest.Run(_ => StopCase.Named(row).Create(), new()
         {
             Start = StopCase.StartAsync,
             Stop = StopCase.StopAsync,
-            Plans = 10,
             RunTime = StopCase.RunTime,
             AllowsCancelledLoops = allows,
             Accept = accepted,
-        }));
+        })));
 
     [Theory, MemberData(nameof(StopCase.Names), MemberType = typeof(StopCase))]
     public void A_scenario_has_the_verdict_of_the_table(string row) => StopCase.Named(row).Check((allows, accepted) => SimulationTest.Run(

@@ -14,6 +14,8 @@ public sealed class MessageConnectionTests
 
     private static readonly SimulationTestOptions Fragmented = new()
     {
+        Seeds = 500,
+        RepeatsInNewProcess = false,
         Network =
             new NetworkOptions { Faults = NetworkFaultOptions.None with { PartialReadPartsPerMillion = 500_000,
             SegmentationPartsPerMillion = 500_000 } },
@@ -107,6 +109,5 @@ public sealed class MessageConnectionTests
                     .Boot(async (platform, stop) => await client(await platform.Network.ConnectAsync(Server, stop), stop)).Exited;
                 await world.Machines[0].StopAsync(TimeSpan.FromSeconds(1));
             },
-            TimeSpan.FromMilliseconds(300),
-            Fragmented);
+            options: Fragmented);
 }

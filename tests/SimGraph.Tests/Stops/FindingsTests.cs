@@ -32,7 +32,8 @@ public sealed class FindingsTests
     [InlineData($"{Known},stop.hangs", null)]
     public void Only_the_named_findings_are_accepted(string names, string? left)
     {
-        Exception? failure = Record.Exception(() => StopTest.Run(HangAsync, new() { Plans = 60, Accept = names.Split(',') }));
+        Exception? failure =
+            Record.Exception(() => VerdictOnly.Run(60, () => StopTest.Run(HangAsync, new() { Accept = names.Split(',') })));
 
         Assert.Equal(left, failure is null ? null : Assert.IsType<SimulationFailedException>(failure).Violation?.Name);
         Assert.DoesNotContain("Other findings", failure?.Message ?? string.Empty, StringComparison.Ordinal);

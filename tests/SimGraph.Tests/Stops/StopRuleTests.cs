@@ -109,7 +109,7 @@ public sealed class StopRuleTests
 
         Action test = isScenario
             ? () => SimulationTest.Run(PlayAsync, options: new() { Seeds = 60, RepeatsInNewProcess = false })
-            : () => StopTest.Run(program, new() { Plans = 60, AllowsCancelledLoops = allowsLoops });
+            : () => VerdictOnly.Run(60, () => StopTest.Run(program, new() { AllowsCancelledLoops = allowsLoops }));
         return Record.Exception(test) is { } failure ? Assert.IsType<SimulationFailedException>(failure).Message : null;
     }
 }

@@ -2,6 +2,7 @@ using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Stops.Components;
 using SimGraph.Simulation.Testing;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Stops;
@@ -20,7 +21,7 @@ public sealed class StopTestTests
     [InlineData(Mistake.HandlersAreForgotten, "stop.outlived")]
     [InlineData(Mistake.ReadLacksToken, "stop.hangs")]
     public void A_loop_is_cancelled_while_it_serves_clients(Mistake mistake, string? found) => Expect(found, () =>
-        StopTest.Run(platform => new EchoServer(platform, mistake), new() { Client = EchoServer.AskAsync, Plans = Plans }));
+        StopTest.Run(platform => new EchoServer(platform, mistake), new() { Client = EchoServer.AskAsync }));
 
     [Theory]
     [InlineData(Mistake.None, null)]
@@ -31,7 +32,7 @@ public sealed class StopTestTests
     [InlineData(Mistake.LoopThrows, "unhandled.NotSupportedException")]
     public void A_service_is_stopped_and_disposed_while_it_uses_a_peer(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
         platform => new Heartbeat(platform, mistake),
-        new() { Machine = "beating", Peers = [new("server", platform => new EchoServer(platform))], Plans = Plans }));
+        new() { Machine = "beating", Peers = [new("server", platform => new EchoServer(platform))] }));
 
     [Theory]
     [InlineData(Mistake.None, null)]
@@ -41,7 +42,7 @@ public sealed class StopTestTests
     [InlineData(Mistake.CallForgetsWork, "stop.outlived")]
     [InlineData(Mistake.FileStaysOpen, "stop.outlived")]
     public void An_object_is_disposed_while_calls_are_pending(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
-        platform => Journal.OpenAsync(platform, mistake), new() { Call = (journal, _) => journal.AppendAsync(), Plans = Plans }));
+        platform => Journal.OpenAsync(platform, mistake), new() { Call = (journal, _) => journal.AppendAsync() }));
 
     [Theory]
     [InlineData(Mistake.None, null)]
@@ -49,28 +50,28 @@ public sealed class StopTestTests
     [InlineData(Mistake.StopMissesStart, "stop.outlived")]
     public void Options_add_concurrent_stops_and_stops_during_the_start(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
         platform => new Journal(platform, mistake),
-        new() { Call = (journal, _) => journal.AppendAsync(), ConcurrentStops = true, StopsDuringStart = true, Plans = Plans }));
+        new() { Call = (journal, _) => journal.AppendAsync(), ConcurrentStops = true, StopsDuringStart = true }));
 
     [Theory]
     [InlineData(Mistake.None, null)]
     [InlineData(Mistake.HandlersAreForgotten, "stop.outlived")]
     [InlineData(Mistake.LoopThrows, "unhandled.NotSupportedException")]
     public void A_background_service_may_leave_cancelled_waits_to_unwind(Mistake mistake, string? found) => Expect(found, () =>
-        StopTest.Run(platform => new Sweeper(platform, mistake), new() { Call = (one, token) => one.AskAsync(token), Plans = Plans }));
+        StopTest.Run(platform => new Sweeper(platform, mistake), new() { Call = (one, token) => one.AskAsync(token) }));
 
     [Theory]
     [InlineData(Mistake.None, null)]
     [InlineData(Mistake.RefreshIsForgotten, "stop.outlived")]
     [InlineData(Mistake.TimerKeepsRunning, "stop.outlived")]
     public void What_a_late_call_starts_must_end_but_a_lost_timeout_need_not(Mistake mistake, string? found) => Expect(found, () =>
-        StopTest.Run(platform => new Cache(platform, mistake), new() { Call = (cache, _) => cache.GetAsync(), Plans = 2 * Plans }));
+        StopTest.Run(platform => new Cache(platform, mistake), new() { Call = (cache, _) => cache.GetAsync() }), 2 * Plans);
 
     [Theory]
     [InlineData(Mistake.None, null)]
     [InlineData(Mistake.FailedOpenLeavesLoop, "stop.outlived")]
     [InlineData(Mistake.FailedStopLeavesLoop, "stop.outlived")]
     public void Tasks_must_end_although_the_start_or_the_stop_has_thrown(Mistake mistake, string? found) =>
-        Expect(found, () => StopTest.Run(platform => Spool.OpenAsync(platform, mistake)));
+        Expect(found, () => StopTest.Run(platform => Spool.OpenAsync(platform, mistake)), 5 * Plans);
 
     [Fact]
     public void Tasks_must_end_although_the_run_has_thrown() => Assert.Matches(
@@ -158,15 +159,15 @@ public sealed class StopTestTests
 
     private static string Refusal(Action test) => Assert.Throws<ArgumentException>(test).Message;
 
-    private static void Expect(string? violation, Action test)
+    private static void Expect(string? violation, Action test, int plans = Plans)
     {
         if (violation is null)
         {
-            test();
+            VerdictOnly.Run(plans, test);
             return;
         }
 
-        SimulationFailedException failure = Assert.Throws<SimulationFailedException>(test);
+        SimulationFailedException failure = Assert.Throws<SimulationFailedException>(() => VerdictOnly.Run(plans, test));
         Assert.True(failure.Violation?.Name == violation, failure.Message);
     }
 

@@ -12,7 +12,7 @@ namespace SimGraph.Tests.Testing;
 /// <summary>The verdicts that small programs of a library user get.</summary>
 public sealed class LibraryVerdictTests
 {
-    private static readonly SimulationTestOptions OneSeed = new() { Seeds = 1, Jobs = 1 };
+    private static readonly SimulationTestOptions OneSeed = new() { Seeds = 1, Jobs = 1, RepeatsInNewProcess = false };
 
     [Fact]
     public void A_lost_write_is_found_after_many_failed_writes() => Assert.Contains("not-linearizable", FailureOf(async (world, _, _) =>
@@ -42,7 +42,7 @@ public sealed class LibraryVerdictTests
     public void A_test_can_demand_a_number_of_seeds_instead_of_a_time()
     {
         var seeds = new ConcurrentBag<ulong>();
-        SimulationTestOptions options = OneSeed with { Seeds = 3 };
+        SimulationTestOptions options = OneSeed with { Seeds = 3, RepeatsInNewProcess = true };
         var scenario = new FunctionScenario("seeds", async (world, _) => seeds.Add(world.Options.Seed), options.Network);
 
         SimulationTest.Run(scenario, options: options);
