@@ -61,7 +61,18 @@ step_once() {
     step "$@"
 }
 
+# Adds up the files that RecordCpuTimeAttribute has written.
+expensive_test_classes() {
+    compgen -G "$work/times/*/*.tsv" > /dev/null || return 0
+    echo "== the 20 test classes with the most CPU time"
+    awk -F '\t' '
+        { project = FILENAME; gsub(/.*\/|\.tsv$/, "", project); seconds[project ": " $2] += $1 }
+        END { for (class in seconds) printf "%5.0f CPU s  %s\n", seconds[class], class }' "$work"/times/*/*.tsv | sort -rn | sed -n 1,20p
+}
+
 summarize() {
+    expensive_test_classes
+    echo "== the steps"
     cat "$work/results" "$work/failures"
     echo "== all steps took $SECONDS s, and $(cpu_seconds) CPU s with the detached processes"
     awk '{ count[$1]++ } END { printf "%d passed, %d failed\n", count["passed"], count["failed"]; exit (count["failed"] > 0) }' \

@@ -65,12 +65,12 @@ public sealed class TestRunTests
         using var folder = new TemporaryFolder();
         string file = Path.Join(folder.Path, $"{typeof(TestRunTests).Assembly.GetName().Name}.tsv");
         ProcessStartInfo start = TestRun(nameof(Uses_a_cpu_second_in_a_child));
-        start.Environment[TestCpuTimes.Variable] = folder.Path;
+        start.Environment[RecordCpuTimeAttribute.Variable] = folder.Path;
         (int exitCode, string output, _) = await TestProcess.RunAsync(start);
         Assert.True(exitCode == 0, output);
 
         string[] fields = Assert.Single(await File.ReadAllLinesAsync(file, TestContext.Current.CancellationToken)).Split('\t');
-        Assert.Equal($"{typeof(TestRunTests).FullName}.{nameof(Uses_a_cpu_second_in_a_child)}", fields[1]);
+        Assert.Equal([nameof(TestRunTests), $"{typeof(TestRunTests).FullName}.{nameof(Uses_a_cpu_second_in_a_child)}"], fields[1..]);
         Assert.InRange(double.Parse(fields[0], CultureInfo.InvariantCulture), 1, double.MaxValue);
     }
 
@@ -79,7 +79,7 @@ public sealed class TestRunTests
     public async Task Uses_a_cpu_second_in_a_child()
     {
         const string Script = "while read -r stat </proc/$$/stat; set -- $stat; [ $((${14} + ${15})) -le 100 ]; do :; done";
-        Assert.Null(Environment.GetEnvironmentVariable(TestCpuTimes.Variable));
+        Assert.Null(Environment.GetEnvironmentVariable(RecordCpuTimeAttribute.Variable));
         Assert.Equal(0, (await TestProcess.RunAsync(new ProcessStartInfo("sh", ["-c", Script]))).ExitCode);
     }
 

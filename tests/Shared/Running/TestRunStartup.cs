@@ -7,12 +7,10 @@ using Xunit.v3;
 
 namespace SimGraph.Tests.Running;
 
-/// <summary>Gives every test a time limit, and records its CPU time on request.</summary>
+/// <summary>Gives every test a time limit.</summary>
 public sealed class TestRunStartup : ITestPipelineStartup
 {
     private const int SpareThreads = 16;
-
-    private readonly TestCpuTimes? _cpuTimes = TestCpuTimes.FromEnvironment();
 
     public ValueTask StartAsync(IMessageSink diagnosticMessageSink)
     {
@@ -23,15 +21,11 @@ public sealed class TestRunStartup : ITestPipelineStartup
         // In a soak session a test runs as long as the session requests, and the session has its own limit.
         if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable(SuiteRequest.Variable)))
         {
-            XunitTestRunner.Instance = new TimeLimitedTestRunner(_cpuTimes);
+            XunitTestRunner.Instance = new TimeLimitedTestRunner();
         }
 
         return ValueTask.CompletedTask;
     }
 
-    public ValueTask StopAsync()
-    {
-        _cpuTimes?.Dispose();
-        return ValueTask.CompletedTask;
-    }
+    public ValueTask StopAsync() => ValueTask.CompletedTask;
 }

@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Running;
 /// shows the line where it waits. A test that ignores the cancellation is abandoned. The factors of nightly runs multiply the limit, and
 /// so does the load of the machine. It also applies <see cref="LinuxOnlyAttribute"/>.
 /// </summary>
-internal sealed class TimeLimitedTestRunner(TestCpuTimes? cpuTimes) : XunitTestRunner
+internal sealed class TimeLimitedTestRunner : XunitTestRunner
 {
     private const string LoadFile = "/proc/loadavg";
 
@@ -24,10 +24,7 @@ internal sealed class TimeLimitedTestRunner(TestCpuTimes? cpuTimes) : XunitTestR
     public static double CoreShare(string loadAverages, int cores) =>
         cores / Math.Max(cores, double.Parse(loadAverages.Split(' ')[0], CultureInfo.InvariantCulture));
 
-    protected override ValueTask<TimeSpan> RunTest(XunitTestRunnerContext ctxt) =>
-        cpuTimes?.MeasureAsync(ctxt.Test.TestDisplayName, () => RunWithinLimitAsync(ctxt)) ?? RunWithinLimitAsync(ctxt);
-
-    private async ValueTask<TimeSpan> RunWithinLimitAsync(XunitTestRunnerContext ctxt)
+    protected override async ValueTask<TimeSpan> RunTest(XunitTestRunnerContext ctxt)
     {
         IXunitTestMethod method = ctxt.Test.TestMethod;
         if (LinuxOnlyAttribute.SkipReasonOf(method.TestClass.Class, method.Method, LinuxOnlyAttribute.IsLinux) is { } reason)
