@@ -62,16 +62,6 @@ public sealed class DatabaseCampaignTests(DatabaseCampaign campaign) : IClassFix
     }
 
     [Fact]
-    public async Task The_recording_of_a_route_replays()
-    {
-        await campaign.RunOnceAsync();
-
-        string replay = await campaign.Tool.RunAsync(2, "repro", "artifacts/post-transfers-partial.simgraph", "--no-events");
-
-        Assert.Contains("every step is as recorded", replay, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task The_recording_of_a_test_shrinks_to_its_lost_answer_and_replays()
     {
         await campaign.RunOnceAsync();

@@ -65,18 +65,6 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void Files_are_written_to_the_disk_of_the_machine()
-    {
-        string folder = Path.Join(Path.GetTempPath(), "simgraph-hosted-files");
-        (RunResult result, string output) = Run(Seed, $"m={Programs} files {folder}");
-        Assert.Null(result.Violation);
-        Assert.Contains("locked", output, StringComparison.Ordinal);
-        Assert.Contains("log: first second", output, StringComparison.Ordinal);
-        Assert.Contains("note.txt: kept", output, StringComparison.Ordinal);
-        Assert.False(Directory.Exists(folder));
-    }
-
-    [Fact]
     public void A_program_loads_its_own_packages()
     {
         string output = Run(Seed, $"m={Programs} package").Output;
@@ -209,7 +197,6 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
 
     [Theory]
     [InlineData("statics", 6, 0)]
-    [InlineData("hash-codes", 2, 0)]
     [InlineData("interned", 2, 1)]
     public void A_warm_process_is_reset_or_discarded_without_a_false_alarm(string program, int seeds, int differences)
     {

@@ -17,7 +17,6 @@ return args[0] switch
     "interned" => Statics.Intern(),
     "survivors" when args is [_, "interned"] => Survivors.PrintInterned(),
     "survivors" => await Survivors.PrintAsync(),
-    "hash-codes" => Statics.PrintHashCodes(),
     "coin" => System.Security.Cryptography.RandomNumberGenerator.GetBytes(1)[0] % 2,
     "loopback" => await Loopback.SendAsync(),
     "readiness" => Loopback.PrintReadiness(),

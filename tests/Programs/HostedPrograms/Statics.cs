@@ -26,13 +26,6 @@ internal static class Statics
         return ReferenceEquals(string.Intern(text), text) ? 0 : 1;
     }
 
-    /// <summary>The runtime generates its hash seeds once, which must not shift the program's own random sequence.</summary>
-    public static int PrintHashCodes()
-    {
-        Console.WriteLine($"{Name.GetHashCode(StringComparison.Ordinal)} {HashCode.Combine(1)} {Random.Shared.Next()}");
-        return 0;
-    }
-
     private static class Stock<T>
     {
         public static int Count = 3;

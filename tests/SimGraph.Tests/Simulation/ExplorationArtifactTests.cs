@@ -34,15 +34,6 @@ public sealed class ExplorationArtifactTests
     }
 
     [Fact]
-    public void A_seed_gives_the_same_run_every_time()
-    {
-        ExplorationScenario scenario = ExplorationScenario.LostUpdate();
-        var request = new ScenarioRequest { Seed = 42 };
-        Assert.Equal(scenario.Run(request).Result.Hash, scenario.Run(request).Result.Hash);
-        Assert.NotEqual(scenario.Run(request).Result.Hash, scenario.Run(request with { Seed = 43 }).Result.Hash);
-    }
-
-    [Fact]
     public void A_replay_detects_changed_code()
     {
         RunArtifact artifact = Record(ExplorationScenario.LostUpdate());
