@@ -5,7 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Stops;
 
 /// <summary>
-/// The <see cref="StopProperties"/> of every component with a few plans, for the quick tier. The slow tier has more plans, and demands
+/// The <see cref="StopProperties"/> of every component with a few plans, for the quick tier. The nightly job has more plans, and demands
 /// that they reach each state of the component.
 /// </summary>
 public sealed class QuickStopProperties
@@ -24,7 +24,7 @@ public sealed class QuickStopProperties
     [MemberData(nameof(Components))]
     public void No_task_outlives_Stop(string component)
     {
-        Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session explores each component through its slow test");
+        Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session explores each component through its nightly test");
         StopSubject subject = Subjects.Single(one => one.Name == component);
         if (StopReport.TryReplay(subject))
         {

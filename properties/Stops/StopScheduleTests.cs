@@ -33,7 +33,7 @@ public sealed class StopScheduleTests
 
     public static TheoryData<string> SmallComponents => new(
         from stop in Stops
-        select SlowAttribute.MarkIf(stop.Subject is not WorkerPoolStops, new TheoryDataRow<string>(stop.Subject.Name)));
+        select NightlyAttribute.MarkIf(stop.Subject is not ChangeFeedStops, "properties", new TheoryDataRow<string>(stop.Subject.Name)));
 
     [Theory]
     [MemberData(nameof(SmallComponents))]

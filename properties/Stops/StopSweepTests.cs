@@ -23,7 +23,7 @@ public sealed class StopSweepTests
     public void A_backup_and_its_restore_can_be_cancelled_at_each_disk_call() =>
         Sweep(new BackupStops(), Plain with { Variant = 2 }, diskCalls: 120, "restoring");
 
-    [Fact, Slow]
+    [Fact, Nightly("properties")]
     public void A_read_replica_can_be_stopped_while_any_disk_call_hangs()
     {
         TimeSpan lead = TimeSpan.FromMilliseconds(50);

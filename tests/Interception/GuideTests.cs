@@ -8,6 +8,7 @@ using Xunit;
 namespace SimGraph.Tests.Interception;
 
 /// <summary>The two tests of docs/guide/library.md.</summary>
+[Nightly("interception")]
 public sealed class GuideTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Interception;
@@ -15,8 +16,9 @@ public sealed class PreemptionTests
 {
     private const int Seeds = 100;
 
-    public static TheoryData<Type> Races =>
-        [typeof(FlagBeforeLock), typeof(CounterAfterCheck), typeof(LazyWorker), typeof(ActAfterRelease)];
+    public static TheoryData<Type> Races => new(
+        from type in (Type[])[typeof(FlagBeforeLock), typeof(CounterAfterCheck), typeof(LazyWorker), typeof(ActAfterRelease)]
+        select NightlyAttribute.MarkIf(type != typeof(FlagBeforeLock), "interception", new TheoryDataRow<Type>(type)));
 
     [Theory]
     [MemberData(nameof(Races))]
@@ -31,7 +33,7 @@ public sealed class PreemptionTests
 
     [Theory]
     [MemberData(nameof(Races))]
-    public void Its_repair_passes(Type component) => CheckStop(component, isRepaired: true);
+    public void Its_repair_passes(Type component) => VerdictOnly.Run(plans: 500, () => CheckStop(component, isRepaired: true));
 
     [Fact]
     public void A_crash_does_not_tear_a_transaction_under_a_lock_of_the_scenario()
@@ -67,7 +69,7 @@ public sealed class PreemptionTests
 
     [Fact]
     public void A_loop_that_is_preempted_after_its_last_signal_is_no_leak() =>
-        StopTest.Run(static _ => new SignallingLoop(), new() { Plans = Seeds });
+        VerdictOnly.Run(Seeds, static () => StopTest.Run(static _ => new SignallingLoop()));
 
     [Fact]
     public void Some_runs_lose_an_update_and_many_have_no_preemption()

@@ -29,7 +29,7 @@ public sealed class WebTests
         Assert.Contains("POST /orders/", failure.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Nightly("interception")]
     public void A_task_that_a_request_forgets_is_found_with_its_line()
     {
         var failure = Assert.Throws<SimulationFailedException>(() => StopTest.Run(

@@ -42,7 +42,7 @@ public sealed class LockTests(DatabaseServers servers)
         Assert.Equal((5, 0), await shop.ReadAsync());
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData(Provider.PostgreSql, "select pg_advisory_lock(1)", "select pg_try_advisory_lock(1)::int")]
     [InlineData(Provider.MariaDb, "select get_lock(database(), 0)", "select get_lock(database(), 0)")]
     public void A_broken_connection_loses_its_locks(Provider provider, string acquire, string tryAcquire)

@@ -29,7 +29,7 @@ public sealed class VerdictTests(DatabaseServers servers, ITestOutputHelper outp
     private static readonly string[] Repeated = ["/read-then-write", "/two-writes", "/row-lock"];
 
     public static IEnumerable<TheoryDataRow<Provider>> Providers => Enum.GetValues<Provider>()
-        .Select(static provider => SlowAttribute.MarkIf(!IsSqlite(provider), new TheoryDataRow<Provider>(provider)));
+        .Select(static provider => NightlyAttribute.MarkIf(!IsSqlite(provider), "regression", new TheoryDataRow<Provider>(provider)));
 
     [Theory]
     [MemberData(nameof(Providers))]

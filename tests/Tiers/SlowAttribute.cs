@@ -1,4 +1,3 @@
-using Xunit;
 using Xunit.v3;
 
 namespace SimGraph;
@@ -9,19 +8,5 @@ namespace SimGraph;
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 public sealed class SlowAttribute : Attribute, ITraitAttribute
 {
-    private const string Trait = "tier", Value = "slow";
-
-    /// <summary>Marks a single row of a theory.</summary>
-    public static TRow MarkIf<TRow>(bool isSlow, TRow row)
-        where TRow : TheoryDataRowBase
-    {
-        if (isSlow)
-        {
-            row.Traits[Trait] = [Value];
-        }
-
-        return row;
-    }
-
-    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new(Trait, Value)];
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new("tier", "slow")];
 }

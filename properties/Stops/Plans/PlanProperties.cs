@@ -42,9 +42,10 @@ public sealed class PlanProperties
 
     public static TheoryData<string> Names => new(
         from subject in Subjects
-        select SlowAttribute.MarkIf(subject.Scenario.Name != "cluster", new TheoryDataRow<string>(subject.Scenario.Name)));
+        let name = subject.Scenario.Name
+        select NightlyAttribute.MarkIf(name != "discovery", "properties", new TheoryDataRow<string>(name)));
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void All_invariants_hold_for_every_plan(string name)
     {
@@ -67,7 +68,7 @@ public sealed class PlanProperties
         Assert.All(subject.Met, one => Assert.True(met.ContainsKey(one), $"no plan reached {one}"));
     }
 
-    [Theory, Slow]
+    [Theory, Nightly("properties")]
     [MemberData(nameof(Names))]
     public void The_same_plan_gives_the_same_hash(string name)
     {

@@ -11,7 +11,7 @@ public sealed class StorageStopProperties
 
     public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
 
-    [Theory, Slow]
+    [Theory, Nightly("properties")]
     [MemberData(nameof(Names))]
     public void A_stop_at_any_moment_ends_in_time_leaks_nothing_and_completes_every_call(string component) =>
         StopProperties.Check(Subjects, component);

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Cluster;
 
 public sealed class ClosureSearchTests
 {
-    [Theory, Slow]
+    [Theory, Nightly("seeds")]
     [InlineData(2, false, 5_000)]
     [InlineData(3, true, 20_000)]
     public void Two_entries_raise_no_alarm(int terms, bool hasSingleInputs, int historiesMin)
@@ -21,7 +21,7 @@ public sealed class ClosureSearchTests
         Assert.InRange(result.Histories, historiesMin, 10 * historiesMin);
     }
 
-    [Fact, Slow]
+    [Fact, Nightly("seeds")]
     public void A_search_with_reads_and_snapshots_reaches_both()
     {
         var search = new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 1) { HasReads = true, HasSnapshots = true }, int.MaxValue);

@@ -36,7 +36,7 @@ public sealed class ClusterLeaseTests
         Assert.StartsWith("history.", found, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_leader_that_was_suspended_reads_nothing_stale()
     {
         for (ulong seed = 1; seed <= Seeds / 2; seed++)
@@ -47,7 +47,7 @@ public sealed class ClusterLeaseTests
         }
     }
 
-    [Fact, Slow]
+    [Fact, Nightly("seeds")]
     public void A_stale_read_is_found_when_the_clock_of_the_leader_stops_while_it_is_suspended()
     {
         string? found = null;

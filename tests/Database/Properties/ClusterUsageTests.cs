@@ -81,7 +81,7 @@ public sealed class ClusterUsageTests
     }
 
     // The follower's state hangs in a read, so its log fills up, and a snapshot waits for that state. The next read fails during a stop.
-    [Fact]
+    [Fact, Slow]
     public void A_node_that_fails_abandons_the_snapshot_that_it_has_received()
     {
         const int NextRead = (int)StarvationTarget.NextRead;

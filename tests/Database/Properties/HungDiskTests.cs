@@ -11,7 +11,7 @@ public sealed class HungDiskTests
     /// <summary>
     /// The second power loss releases a node that is stopping on a hung disk. A second hung-disk fault then hits that node.
     /// </summary>
-    [Fact]
+    [Fact, Slow]
     public void A_stop_on_a_hung_disk_completes_after_a_second_hang()
     {
         var plan = new ClusterPlan

@@ -83,7 +83,7 @@ public sealed class LingeringFaultTests
         Http = new() { Clients = 1, ThinkTimeMax = Millisecond * 1_000, ScarceMemory = true },
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_client_whose_progress_is_awaited_reads_within_the_limit_of_the_server() => Run(Short with
     {
         SafetyTime = Millisecond * 2_000,

@@ -69,7 +69,7 @@ public sealed class PlanUpgradeTests
         Assert.Equal(seconds, plan.GraphCommands?.PauseMax.TotalSeconds);
     }
 
-    [Theory, Slow]
+    [Theory, Nightly("seeds")]
     [InlineData("cluster")]
     [InlineData("fanout")]
     [InlineData("backup")]

@@ -117,7 +117,7 @@ public sealed class FoundingTests
             ? options with { AdvertisedAddress = null, Members = options.Members.SetItem(options.Self, new("n2", 7001)) } : options);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_client_refuses_a_cluster_that_is_created_again() => SimulatedCluster.Run(1, cluster => cluster.UseAsync(
         async (old, platform) =>
         {

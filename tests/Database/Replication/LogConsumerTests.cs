@@ -19,10 +19,10 @@ namespace SimGraph.Tests.Replication;
 
 public sealed class LogConsumerTests
 {
-    [Fact]
+    [Fact, Slow]
     public void A_read_replica_never_mixes_two_clusters_of_one_name() => Run(60, static machine => new ReplacedCluster(machine).RunAsync);
 
-    [Fact]
+    [Fact, Slow]
     public void A_backup_is_continued_only_from_its_own_history() => Run(40, static machine => new RolledBackCluster(machine).RunAsync);
 
     [Fact]

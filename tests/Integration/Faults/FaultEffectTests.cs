@@ -15,9 +15,9 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
     private const double Margin = 1.2;
     private const double Last = Witness.Seconds - 0.1;
 
-    public static MatrixTheoryData<MachineFaultKind, FaultWay> All => new(Enum.GetValues<MachineFaultKind>(), Enum.GetValues<FaultWay>());
+    public static TheoryData<MachineFaultKind, FaultWay> All => Combine(Enum.GetValues<MachineFaultKind>(), Enum.GetValues<FaultWay>());
 
-    public static MatrixTheoryData<MachineFaultKind, FaultWay> Overlapping => new(
+    public static TheoryData<MachineFaultKind, FaultWay> Overlapping => Combine(
         [Crash, Pause, CutOff, Partition, Clog, DiskFull, DiskStall, FailingDevice, DnsFailure],
         [FaultWay.LibraryScript, FaultWay.AddedMachines, FaultWay.SystemFault]);
 
@@ -72,6 +72,13 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
     }
 
     private static bool IsLibrary(FaultWay way) => way is FaultWay.LibraryScript or FaultWay.LibraryTrigger;
+
+    /// <summary>The check of a commit tries every fault in the library, and in the cheapest hosted way.</summary>
+    private static TheoryData<MachineFaultKind, FaultWay> Combine(MachineFaultKind[] kinds, FaultWay[] ways) => new(
+        from kind in kinds
+        from way in ways
+        let isNightly = !IsLibrary(way) && way != FaultWay.AddedMachines
+        select NightlyAttribute.MarkIf(isNightly, "hosting", new TheoryDataRow<MachineFaultKind, FaultWay>(kind, way)));
 
     private static bool IsRefused(MachineFaultKind kind, FaultWay way) => kind switch
     {

@@ -48,7 +48,7 @@ public sealed class CallFaultTests(WarmAssemblies assemblies)
         Assert.All(web.Trials, static trial => Assert.True(trial is { IsInjected: true, Second: null or { Status: 200 } }));
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void Functions_COPY_multiplexing_and_TLS_get_the_faults_that_are_possible()
     {
         ScreenReport multiplexed = Screen("Multiplexing"), encrypted = Screen("Tls");

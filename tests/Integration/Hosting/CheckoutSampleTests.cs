@@ -13,7 +13,7 @@ public sealed class CheckoutSampleTests(PatchingFixture fixture)
         Assert.Matches(@"'order-charged-once' does not hold on audit: order \d+ has 2 charges", failure.Message);
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public async Task The_repaired_shop_charges_once_after_a_lost_answer()
     {
         string output = await RunAsync("lost-answer.yaml");

@@ -69,7 +69,7 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         });
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void MariaDB_shows_the_same_changes_after_every_restoration()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");
@@ -92,7 +92,7 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         AssertPasses("compose.yaml", "EditTests", "PostgreSql", "SqliteFile", "SqliteMemory");
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void Rows_of_MariaDB_are_copied_and_updated()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");

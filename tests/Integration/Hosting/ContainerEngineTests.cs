@@ -24,7 +24,7 @@ public sealed class ContainerEngineTests(PatchingFixture fixture) : IDisposable
         Assert.Matches(@"(?m)^2 tests, .*: 0 errors, 0 warnings\.$", report);
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public async Task Installed_servers_stand_in_for_images_and_a_finding_repeats_without_cached_data()
     {
         InstalledPrograms.RequireServer("postgres");

@@ -48,7 +48,7 @@ public sealed class DataRaceTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(HostedChecks.DataRace, strict.Run(new ScenarioRequest { Seed = 1 }, plan).Result.Violation?.Name);
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public async Task A_warning_keeps_the_exit_code_and_a_baseline_accepts_it()
     {
         using var tool = new HostedTool(fixture);

@@ -10,6 +10,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The bugs of a route, of a method and of a test are found, explained, replayed and shrunk.</summary>
+[Nightly("hosting")]
 public sealed class DatabaseCampaignTests(DatabaseCampaign campaign) : IClassFixture<DatabaseCampaign>
 {
     private static readonly string[] Findings =

@@ -5,6 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Restarts, crashes and replicates the hosts of tests/Programs/HandlerTests/Depot.</summary>
+[Nightly("suites")]
 public sealed class DeploymentTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =

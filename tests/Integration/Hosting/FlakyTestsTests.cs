@@ -62,7 +62,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);
     }
 
-    [Fact]
+    [Fact, Nightly("suites")]
     public async Task Each_bound_on_preemptions_gives_exactly_its_orders()
     {
         TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
@@ -115,14 +115,14 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
         Assert.Equal((FindingRank.Warning, TimeSpan.FromMilliseconds(1)), (found.Rank, found.Margin));
     }
 
-    [Fact]
+    [Fact, Nightly("suites")]
     public async Task Preempted_threads_can_continue_in_another_order()
     {
         TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
         Assert.Contains("abcba", NewOrdersByBound(assembly, "Three_tasks_take_five_steps", 3, until: "abcba")[3], StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Nightly("suites")]
     public async Task A_failed_schedule_is_explained_and_replays()
     {
         TestAssembly assembly = await BuildAsync("xunit2");
@@ -151,7 +151,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
         Assert.Contains("0 errors, 0 warnings, 3 accepted", output, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Nightly("suites")]
     [InlineData("xunit3")]
     [InlineData("nunit")]
     [InlineData("mstest")]

@@ -3,6 +3,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs <c>simgraph test --faults</c> on Razor Pages with antiforgery, a session and TempData.</summary>
+[Nightly("suites")]
 public sealed class FormTests(PatchingFixture fixture) : IDisposable
 {
     private readonly HostedTool _tool = new(fixture);

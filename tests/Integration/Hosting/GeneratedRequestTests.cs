@@ -6,6 +6,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs <c>simgraph test --faults</c> on web projects that have no tests.</summary>
+[Nightly("suites")]
 public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
 {
     private readonly HostedTool _tool = new(fixture);

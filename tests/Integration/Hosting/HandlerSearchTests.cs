@@ -10,6 +10,7 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Sweeps the mediator, the services and the gRPC call of tests/Programs/HandlerTests.</summary>
 [Collection(typeof(WarmAssemblies.OfClub))]
+[Nightly("suites")]
 public sealed class HandlerSearchTests(WarmAssemblies assemblies)
 {
     public const string Project = "HandlerTests/Club.Tests";

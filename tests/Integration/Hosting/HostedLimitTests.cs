@@ -11,6 +11,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Exceeds those of the <see cref="CheckLimits"/> that need a hosted run, with tests/Programs/LimitTests.</summary>
+[Nightly("suites")]
 public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<WarmAssemblies>
 {
     private static readonly ScreenJob References = new(new RequestPlan()) { Pass = Pass.None };

@@ -145,7 +145,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains(report ?? string.Empty, found?.Message ?? string.Empty, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Nightly("hosting")]
     [InlineData("race", true, true)]
     [InlineData("race", false, false)]
     [InlineData("race locked", true, false)]

@@ -45,7 +45,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
             () => world.ReplayAsync(shrunk with { Faults = [lost with { Machine = "dp" }] }, Cancellation));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_session_reports_a_new_failure_with_its_service_and_writes_its_test()
     {
         WriteCompose("faults: [], script: [{ after: { request: 1, from: m, to: db }, fault: drop-answer }]");
@@ -61,7 +61,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("madeup1", RecordedPlans.Complete(RunArtifact.Load(recording), _tool.Folder).Plan, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task Another_program_or_variable_of_a_service_is_another_build_but_another_secret_is_not()
     {
         InstalledPrograms.RequireTracing();
@@ -78,7 +78,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
         Assert.True(await BeginsAnewAsync("MODE=a API_KEY=madeup1", "/bin/echo"));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_session_takes_the_machines_and_options_of_host()
     {
         InstalledPrograms.RequireTracing();

@@ -4,6 +4,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Generates requests for an application in which each route binds its inputs in another way. Scripts create its table.</summary>
+[Nightly("suites")]
 public sealed class InputBindingTests(PatchingFixture fixture)
 {
     [Fact]

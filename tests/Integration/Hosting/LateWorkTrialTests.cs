@@ -7,6 +7,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Disturbs the work that outlives the requests of tests/Programs/HandlerTests/Station.</summary>
+[Nightly("suites")]
 public sealed class LateWorkTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =

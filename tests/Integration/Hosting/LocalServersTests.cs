@@ -5,6 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs LocalhostTests of tests/Programs/DatabaseTests. They share one test, because a warm process is much cheaper.</summary>
+[Nightly("hosting")]
 public sealed class LocalServersTests(PatchingFixture fixture)
 {
     [Fact]

@@ -6,6 +6,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs the command on copies of programs in whose libraries a hooked member has another name.</summary>
+[Nightly("hosting")]
 public sealed class MissingHookTests(PatchingFixture fixture) : IDisposable
 {
     private static readonly string[] Files = ["--junit", "j.xml", "--trx", "t.trx", "--markdown", "m.md", "--sarif", "s.sarif"];

@@ -42,7 +42,7 @@ public sealed class OldHostedFilesTests : IDisposable
         static int FaultsIn(string path) => ((HostedPlan)PlanText.Read(RunArtifact.Load(path).Plan!, typeof(HostedPlan))).Faults.Count;
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_session_continues_a_soak_state_and_knows_its_failure()
     {
         OldFiles.Copy("soak.db", _tool.Folder);

@@ -24,7 +24,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public async Task A_source_folder_is_built_and_its_output_is_found_in_each_form()
     {
         Write("Greeter.csproj", Project);

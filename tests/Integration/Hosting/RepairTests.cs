@@ -5,6 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Finds a lost update between two routes in a project of its own, edits that, and asks whether it is fixed.</summary>
+[Nightly("commands")]
 public sealed class RepairTests(PatchingFixture fixture, BankProject bank) : IClassFixture<BankProject>
 {
     [Fact]

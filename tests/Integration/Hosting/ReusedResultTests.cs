@@ -4,6 +4,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Edits a web project between commands. The edits change only values, so the calls of its requests do not reveal them.</summary>
+[Nightly("commands")]
 public sealed class ReusedResultTests(PatchingFixture fixture) : IDisposable
 {
     private readonly HostedTool _tool = new(fixture);

@@ -10,6 +10,7 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Screens the requests of WalletTests in tests/Programs/DatabaseTests.</summary>
 [Collection(typeof(WarmAssemblies.OfDatabases))]
+[Nightly("suites")]
 public sealed class ScreeningTests(WarmAssemblies assemblies)
 {
     private static readonly RequestPlan Plan = new() { Partners = [new("POST", "http://localhost/bonuses", [], string.Empty)] };

@@ -27,7 +27,7 @@ public sealed class ServerErrorTests(PatchingFixture fixture)
         Assert.DoesNotContain("hunter2", report, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void MariaDB_refuses_the_rest_of_an_XA_transaction_after_a_deadlock()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");
@@ -38,7 +38,7 @@ public sealed class ServerErrorTests(PatchingFixture fixture)
         Assert.Contains("ROLLBACK ONLY", AnswerAfterConflict(assembly, "Xa_commit", "XA END"), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void PostgreSQL_repeats_a_serialization_failure_after_a_savepoint()
     {
         InstalledPrograms.RequireServer("postgres");

@@ -10,6 +10,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>A short form of <c>.ci/checks/databases</c>, with the same Compose files.</summary>
+[Nightly("hosting")]
 public sealed class ServerLedgerTests(PatchingFixture fixture)
 {
     private const int Seeds = 4;

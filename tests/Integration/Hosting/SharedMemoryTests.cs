@@ -7,6 +7,7 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>The races and deadlocks of tests/Programs/HandlerTests/Club.Tests/SharedMemory.cs. No seed is needed for any.</summary>
 [Collection(typeof(WarmAssemblies.OfClub))]
+[Nightly("suites")]
 public sealed class SharedMemoryTests(WarmAssemblies assemblies)
 {
     private static readonly SuiteOptions Quiet = new() { Seeds = 0, Confirmations = 0, Comparisons = 0 };

@@ -20,7 +20,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
 
     private readonly ShippedCluster _cluster = new(RepositoryFiles.Find(), BuiltPrograms.Configuration);
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void The_cluster_stays_linearizable_and_free_of_races_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
         HostedSystem system = _cluster.Describe(ShippedCluster.NodesMin, IncidentKind.Membership);

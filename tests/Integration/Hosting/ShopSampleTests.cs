@@ -4,6 +4,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs the unmodified sample web service and its client while the service's machine fails.</summary>
+[Nightly("hosting")]
 public sealed class ShopSampleTests(PatchingFixture fixture)
 {
     [Fact]

@@ -3,6 +3,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Searches one route of an application for SQL Server. The row "depot" of ApplicationTests searches all.</summary>
+[Nightly("suites")]
 public sealed class SqlServerSubstitutionTests(PatchingFixture fixture)
 {
     [Fact]

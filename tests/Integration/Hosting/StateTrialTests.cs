@@ -5,6 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Tries the states, actors and orders that the tests of tests/Programs/HandlerTests/Market lack.</summary>
+[Nightly("suites")]
 public sealed class StateTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =

@@ -6,6 +6,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Explores the sample Workers, together with the cases in tests/Programs/StopTests.</summary>
+[Nightly("hosting")]
 public sealed class StopCheckTests(PatchingFixture fixture)
 {
     [Fact]

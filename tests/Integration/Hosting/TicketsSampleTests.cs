@@ -39,7 +39,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
         Guide.AssertShows("fixed", await _tool.RunAsync(0, Guide.FirstCommand("repro")));
     }
 
-    [Fact]
+    [Fact, Nightly("suites")]
     public async Task A_statement_that_is_refused_after_the_answer_is_lost_work_and_no_leak()
     {
         Guide.Copy("Api", "Tests");

@@ -4,6 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties;
 
+[Nightly("commands")]
 public sealed class FailoverBenchTests
 {
     /// <summary>Uses virtual time, so the results depend only on the seeds, not on the machine.</summary>

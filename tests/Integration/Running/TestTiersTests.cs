@@ -31,21 +31,23 @@ public sealed class TestTiersTests
         Assert.Contains("SIMGRAPH_TESTS is 'al'", output);
     }
 
-    // This project has slow methods, and slow rows of a theory.
-    [Fact]
-    public async Task The_command_for_one_project_has_each_test_of_both_tiers()
+    // This project has slow and nightly methods, and nightly rows of a slow theory.
+    [Fact, Nightly("commands")]
+    public async Task The_command_for_one_project_has_each_test_of_the_three_tiers()
     {
         string[] quick = await ListStopTestsAsync("quick"), slow = await ListStopTestsAsync("slow");
+        string[] nightly = await ListStopTestsAsync(setting: null, "--filter-trait", "nightly=properties");
 
         Assert.Contains(quick, static test => test.Contains("No_task_outlives_Stop(component: \"HttpService\")", StringComparison.Ordinal));
-        Assert.Contains(slow, static test => test.Contains("for_every_plan(name: \"http\")", StringComparison.Ordinal));
-        Assert.Equal(quick.Concat(slow).Order(), (await ListStopTestsAsync(setting: null)).Order());
+        Assert.Contains(slow, static test => test.Contains("for_every_plan(name: \"discovery\")", StringComparison.Ordinal));
+        Assert.Contains(nightly, static test => test.Contains("for_every_plan(name: \"http\")", StringComparison.Ordinal));
+        Assert.Equal(quick.Concat(slow).Concat(nightly).Order(), (await ListStopTestsAsync(setting: null)).Order());
     }
 
-    private static async Task<string[]> ListStopTestsAsync(string? setting)
+    private static async Task<string[]> ListStopTestsAsync(string? setting, params string[] filter)
     {
-        (_, string output, _) = await DotnetAsync(
-            ".", setting, ["test", "--project", "properties/Stops", "-c", BuiltPrograms.Configuration, "--no-build", "--list-tests"]);
+        string[] command = ["test", "--project", "properties/Stops", "-c", BuiltPrograms.Configuration, "--no-build", "--list-tests"];
+        (_, string output, _) = await DotnetAsync(".", setting, [.. command, .. filter]);
         return [.. output.Split('\n').Where(static line => line.Contains(" SimGraph.Tests.Stops.", StringComparison.Ordinal))];
     }
 

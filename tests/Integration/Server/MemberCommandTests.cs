@@ -48,7 +48,7 @@ public sealed class MemberCommandTests : IDisposable
         await RunsAsync(6, "node 3 is not a member", "replace", "--id", "3");
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_member_that_lost_its_disk_is_replaced_although_the_first_attempt_is_interrupted()
     {
         for (int node = 1; node <= 3; node++)
@@ -75,7 +75,7 @@ public sealed class MemberCommandTests : IDisposable
         await AssertIsVoterAsync(3);
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task Servers_restart_at_new_addresses_and_report_options_that_have_no_effect()
     {
         for (int node = 1; node <= 3; node++)

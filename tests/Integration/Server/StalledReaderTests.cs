@@ -34,7 +34,7 @@ public sealed class StalledReaderTests : IDisposable
         Assert.Equal(0, await TerminateAsync(server));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task The_number_of_dropped_messages_is_reported_when_reading_resumes()
     {
         TestProcess server = await StartUnreadAsync();

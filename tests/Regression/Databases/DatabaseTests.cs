@@ -41,7 +41,6 @@ public sealed class DatabaseTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [MemberData(nameof(TestDatabase.Providers), MemberType = typeof(TestDatabase))]
     public void A_leaked_lock_is_reported_and_nothing_is_changed(Provider provider)
     {
@@ -60,7 +59,6 @@ public sealed class DatabaseTests(DatabaseServers servers)
     }
 
     [Fact]
-    [Slow]
     public void Equal_rows_keep_their_versions_and_the_scope_of_a_request_is_not_joined()
     {
         using var app = new TestDatabase(servers.NewDatabase(Provider.PostgreSql));
@@ -111,7 +109,6 @@ public sealed class DatabaseTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData(Provider.SqliteInMemory, "attach ':memory:' as other", "attached database other")]
     [InlineData(Provider.SqliteInMemory, "drop table item; create table item (_rowid_, n)", "hides its rowid")]
     [InlineData(Provider.SqliteFile, "create index sorted on item (n collate own)", "no such collation")]
@@ -136,7 +133,6 @@ public sealed class DatabaseTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData(Provider.PostgreSql, "begin; update item set n = n + 1", "commit")]
     [InlineData(Provider.PostgreSql, "begin; lock table item", "commit")]
     [InlineData(Provider.PostgreSql, "select pg_advisory_lock(1)", "select pg_advisory_unlock(1)")]

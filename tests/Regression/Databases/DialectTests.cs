@@ -63,7 +63,6 @@ public sealed class DialectTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData(Provider.PostgreSql)]
     [InlineData(Provider.MariaDb)]
     public async Task A_lost_request_fails_like_a_connection_that_is_really_reset(Provider provider)
@@ -85,7 +84,6 @@ public sealed class DialectTests(DatabaseServers servers)
     }
 
     [Fact]
-    [Slow]
     public void Without_the_privilege_MariaDb_cannot_tell_who_waits()
     {
         using TestDatabase admin = new(servers.NewDatabase(Provider.MariaDb)), app = admin.Connect();

@@ -54,7 +54,6 @@ public sealed class RestorationTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData("superuser")]
     [InlineData("nosuperuser")]
     public void PostgreSql_keeps_types_partitions_and_constraints(string role)
@@ -94,7 +93,6 @@ public sealed class RestorationTests(DatabaseServers servers)
     }
 
     [Fact]
-    [Slow]
     public void MariaDb_keeps_types_and_automatic_values()
     {
         using var app = new TestDatabase(servers.NewDatabase(Provider.MariaDb));

@@ -11,7 +11,7 @@ internal sealed class TestDatabase(Action<DbContextOptionsBuilder> configure) : 
 {
     public static TheoryData<Provider> Providers =>
         [.. Enum.GetValues<Provider>()
-            .Select(static one => SlowAttribute.MarkIf(one >= Provider.PostgreSql, new TheoryDataRow<Provider>(one)))];
+            .Select(static one => NightlyAttribute.MarkIf(one >= Provider.PostgreSql, "regression", new TheoryDataRow<Provider>(one)))];
 
     public RowGaps Gaps { get; } = new();
 

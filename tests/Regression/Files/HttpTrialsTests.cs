@@ -133,7 +133,6 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
     }
 
     [Theory]
-    [Slow]
     [InlineData(Provider.PostgreSql, "PostgreSql")]
     [InlineData(Provider.PostgreSql, "data source in code")]
     [InlineData(Provider.MariaDb, "MariaDb")]
@@ -155,7 +154,6 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
     }
 
     [Fact]
-    [Slow]
     public async Task A_statement_does_not_reach_another_database_of_the_scratch_server()
     {
         using var real = new TestDatabase(servers.NewDatabase(Provider.MariaDb));

@@ -57,7 +57,6 @@ public sealed class OtherWriterTests(DatabaseServers servers)
         create function note() returns trigger language plpgsql as 'begin insert into audit values (1); return null; end';
         create trigger t after update on "Products" for each row execute function note()
         """)]
-    [Slow]
     public async Task The_row_of_a_trigger_is_restored_but_not_another_one_beside_it(Provider provider, string trigger)
     {
         Action<DbContextOptionsBuilder> database = servers.NewDatabase(provider);
@@ -75,7 +74,6 @@ public sealed class OtherWriterTests(DatabaseServers servers)
     }
 
     [Fact]
-    [Slow]
     public async Task A_table_of_the_same_name_in_another_schema_is_kept()
     {
         Action<DbContextOptionsBuilder> database = servers.NewDatabase(Provider.PostgreSql);

@@ -16,7 +16,6 @@ public sealed class ReachTests(DatabaseServers servers)
         """;
 
     [Theory]
-    [Slow]
     [InlineData(Provider.SqliteFile, "update shown set n = {0}", """
         create view shown as select * from legacy;
         create trigger t instead of update on shown begin update legacy set n = new.n; end
@@ -57,7 +56,6 @@ public sealed class ReachTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData(Provider.SqliteFile, Large, "more than 20000 rows")]
     [InlineData(Provider.PostgreSql, Large, "more than 20000 rows")]
     [InlineData(Provider.MariaDb, """
@@ -78,7 +76,6 @@ public sealed class ReachTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData("delete from {0}.codes limit 1", "select 1")]
     [InlineData("update Products p, `{0}`.codes c set p.Stock = 0, c.n = null where c.n = (select min(n) from {0}.codes)", "select 1")]
     [InlineData("call take()", "create procedure take() delete from {0}.codes limit 1")]
@@ -125,7 +122,6 @@ public sealed class ReachTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData(Provider.PostgreSql, "with s as (insert into shelf values (3) returning id) insert into book select 4, id from s")]
     [InlineData(Provider.PostgreSql, "insert into book values (3, 1), (4, 1) on conflict (id) do update set shelf = 1")]
     [InlineData(Provider.MariaDb, "insert into book values (3, 1), (4, 1) on duplicate key update shelf = 1")]
@@ -164,7 +160,6 @@ public sealed class ReachTests(DatabaseServers servers)
     }
 
     [Fact]
-    [Slow]
     public async Task A_row_version_of_the_client_is_named_as_the_obstacle()
     {
         string version = "";

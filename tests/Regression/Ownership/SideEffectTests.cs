@@ -133,7 +133,6 @@ public sealed class SideEffectTests(DatabaseServers servers)
     }
 
     [Theory]
-    [Slow]
     [InlineData("/custom", "/restock")]
     [InlineData("/restock", "/custom")]
     public async Task A_partner_that_writes_to_a_server_outside_EF_Core_is_not_repeated(string first, string second)

@@ -24,7 +24,7 @@ public sealed class KioskTests(ToolFolder tool) : IClassFixture<ToolFolder>
         Assert.Contains("1 error, 0 warnings", report);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Other_schedules_reveal_a_flaky_test_and_work_that_outlives_its_stop()
     {
         // The search ends with its last schedule. The default limit of a minute could end it earlier on a busy machine.
@@ -36,7 +36,7 @@ public sealed class KioskTests(ToolFolder tool) : IClassFixture<ToolFolder>
     }
 
     // The command "host" would first precompile the runtime, which takes a minute.
-    [Fact]
+    [Fact, Slow]
     public void Two_unmodified_programs_talk_in_virtual_time()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;

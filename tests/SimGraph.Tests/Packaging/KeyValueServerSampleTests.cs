@@ -11,10 +11,10 @@ namespace SimGraph.Tests.Packaging;
 
 public sealed class KeyValueServerSampleTests
 {
-    [Fact, Slow]
+    [Fact, Nightly("seeds")]
     public void No_confirmed_write_is_lost() => SimulationTest.Run((world, harness) => PlayAsync(world, harness, flushes: true));
 
-    [Fact]
+    [Fact, Nightly("seeds")]
     public void Without_flushes_a_power_loss_loses_confirmed_writes() => Assert.Contains(
         "history.not-linearizable",
         Assert.Throws<SimulationFailedException>(

@@ -40,7 +40,7 @@ public sealed class OperationSweepTests
         Assert.Equal([5L, 6L], steps.Points.Select(static point => point.Step));
     }
 
-    [Theory, Slow]
+    [Theory, Nightly("seeds")]
     [InlineData("cluster", "repl.snapshot-send repl.snapshot-receive raft.membership")]
     [InlineData("fanout", "fanout.state-send fanout.state-receive")]
     [InlineData("backup", "backup.serve backup.take backup.extend backup.restore backup.replay")]
@@ -58,7 +58,7 @@ public sealed class OperationSweepTests
         Assert.Empty(missing);
     }
 
-    [Theory, Slow]
+    [Theory, Nightly("seeds")]
     [InlineData("backup.take.step")]
     [InlineData("backup.replay.step")]
     public void A_sweep_stops_the_machine_that_takes_and_restores_backups(string probe)

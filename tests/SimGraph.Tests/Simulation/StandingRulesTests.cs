@@ -84,7 +84,7 @@ public sealed class StandingRulesTests
         },
         new MachineOptions()));
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(1_000, 1, 101_000, null)]
     [InlineData(1_000, 20, 101_000, null)]
     [InlineData(10, 1, 12_000, null)]

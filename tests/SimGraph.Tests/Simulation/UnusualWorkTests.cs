@@ -46,7 +46,7 @@ namespace SimGraph.Tests.Simulation
                 }
             }).Violation?.Name);
 
-        [Fact]
+        [Fact, Slow]
         public void A_step_that_takes_too_long_fails_with_its_method()
         {
             static Task SpinAsync(World world, IPlatform harness) => Task.Run(async () =>

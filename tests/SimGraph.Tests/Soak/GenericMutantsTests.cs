@@ -49,7 +49,7 @@ public sealed class GenericMutantsTests
         Assert.Equal(All.Count, MutationCatalogue.Sample(All, int.MaxValue).Count);
     }
 
-    [Fact, Slow]
+    [Fact, Nightly("seeds")]
     public void Sampled_mutations_produce_valid_IL()
     {
         using var folder = new TemporaryFolder();

@@ -58,7 +58,7 @@ public sealed class StopMutantsTests
         Assert.Empty(listed.Except(All.Select(static defect => defect.Patch)));
     }
 
-    [Fact, Slow]
+    [Fact, Nightly("seeds")]
     public void All_mistakes_together_produce_valid_IL()
     {
         using var folder = new TemporaryFolder();

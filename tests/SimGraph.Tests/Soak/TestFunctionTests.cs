@@ -44,7 +44,7 @@ public sealed class TestFunctionTests : IDisposable
         Assert.Contains("every step is as recorded", Run("repro", recording).Out, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_recording_of_the_commands_fails_only_its_own_case_of_the_test()
     {
         CommandRun run = Run("run", "--scenario", "store-false", "--seeds", "30", "--shrink-time", "0s", "--artifacts", _folder.Path);
@@ -59,7 +59,7 @@ public sealed class TestFunctionTests : IDisposable
         Replay(flushes: true);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_seed_that_differs_in_another_process_is_a_violation()
     {
         CommandRun run = Run("run", "--scenario", "Mine.Peers", "--seeds", "1", "--artifacts", _folder.Path);

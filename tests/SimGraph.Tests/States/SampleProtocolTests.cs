@@ -17,7 +17,7 @@ public sealed class SampleProtocolTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("TwoPhaseCommit", "at most 2 timeouts, 1 crash and 1 duplicate.")]
     [InlineData("Paxos --duplicates 0", "at most 2 timeouts, 1 crash and 0 duplicates.")]
     public void A_correct_protocol_passes_and_says_what_is_covered(string arguments, string bounds)
@@ -28,7 +28,7 @@ public sealed class SampleProtocolTests : IDisposable
         Assert.Contains(bounds, run.Out);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("CommitOnTimeout", 2, "TwoPhaseCommit")]
     [InlineData("ForgottenDecision", 8, "TwoPhaseCommit")]
     [InlineData("StubbornProposer --crashes 0 --duplicates 0", 18, null)]

@@ -29,7 +29,7 @@ public sealed class PropertyCheckTests
         Assert.Equal((smallest, "wanted"), (plan, violation.Name));
     }
 
-    [Theory, Slow]
+    [Theory, Nightly("seeds")]
     [InlineData("cluster")]
     [InlineData("fanout")]
     [InlineData("backup")]

@@ -60,7 +60,7 @@ public sealed class DiscoveryStopProperties
         Assert.True(result.Violation is null, result.Violation?.ToString());
     }
 
-    [Theory, Slow]
+    [Theory, Nightly("seeds")]
     [InlineData(Profiles.Swarm)]
     [InlineData(Profiles.Brutal)]
     [InlineData(Profiles.Performance)]

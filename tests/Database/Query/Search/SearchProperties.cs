@@ -43,7 +43,7 @@ public sealed class SearchProperties
             while (choices.AreLeft);
         });
 
-    [Fact]
+    [Fact, Slow]
     public void Paths_and_indexed_sorts_match_the_model_among_many_ties_and_kinds() =>
         GraphChoices.CheckAsync(tests: 30, sizeMax: 10, async choices =>
         {

@@ -19,7 +19,7 @@ public sealed class CrashWalProperties
             30, StorageSize.Small,
             (worlds, plan) => new CrashExplorer(worlds, Limits with { DepthMax = 2 }, seed: 3).Explore(_ => new WalWorkload(plan)));
 
-    [Fact, Slow]
+    [Fact, Nightly("seeds")]
     public void Every_disk_failure_in_any_workload_preserves_acknowledged_entries() =>
         Check(
             10, StorageSize.Small,

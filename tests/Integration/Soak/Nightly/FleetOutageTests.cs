@@ -6,6 +6,7 @@ using Xunit;
 namespace SimGraph.Tests.Soak.Nightly;
 
 /// <summary>A <see cref="RunGate"/> holds the workers in the middle of their blocks while the server or a worker fails.</summary>
+[Nightly("commands")]
 public sealed class FleetOutageTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -10,7 +10,7 @@ public sealed class NightResultTests : IDisposable
 
     public void Dispose() => _project.Dispose();
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_baseline_accepts_a_known_failure_and_a_new_one_of_its_seed_fails_and_gets_its_own_files()
     {
         _project.Write("1.defect", "lost");
@@ -27,7 +27,7 @@ public sealed class NightResultTests : IDisposable
         Assert.Equal(["test.lost", "test.other"], Recordings().Select(static one => one.Violation!.Name).Order());
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_simpler_run_replaces_the_report_and_the_recording()
     {
         // The first seed of the second shard ends with 7.
@@ -43,7 +43,7 @@ public sealed class NightResultTests : IDisposable
         Assert.Matches($@"reproduce .* repro \S+\.simgraph.*\n +original .* repro {seed} ", output);
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_seed_that_passes_in_a_new_process_is_reported_as_that_and_has_no_command()
     {
         _project.Write("1.defect", "lost");

@@ -9,7 +9,7 @@ public sealed class SoakBuildTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_faulty_build_runs_the_campaign_that_another_has_passed_and_each_machine_can_reproduce_its_failure()
     {
         await using var server = new PostgresServer();

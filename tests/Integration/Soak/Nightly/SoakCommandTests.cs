@@ -5,6 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Soak.Nightly;
 
 /// <summary>Runs sessions as real processes. The first turn always runs seed 1, however slow the machine is.</summary>
+[Nightly("commands")]
 public sealed class SoakCommandTests : IDisposable
 {
     private readonly SoakProject _project = new();
