@@ -1,6 +1,6 @@
 # The check of a commit. Each function part_NAME can run alone, as `.ci/run NAME`, and is a job of the workflow.
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # .ci/run and the prelude set root, seed, simgraph, tools_program and work.
+# shellcheck disable=SC2154 # .ci/run and the prelude set build_options, root, seed, simgraph, tools_program and work.
 
 # All parts on one machine. A part that leaves a core free runs beside another. The scenarios have a time budget, so they run alone.
 # The quick tests build again, which replaces files of the Coyote tests, so nothing that starts those can run beside them.
@@ -11,18 +11,18 @@ check_commit() {
     part_scenarios
 }
 
-# The integration tests often wait, and each of these parts mostly uses one core. The other slow tests can fill every core, so they come
-# last, and the side that is ready first runs them.
+# The integration tests run one at a time, and each of these parts mostly uses one core. The other slow tests can fill every core, so they
+# come last, and the side that is ready first runs them.
 beside_slow_tests() {
     part_builds
     part_reports
-    part_container
     other_slow_tests
 }
 
 part_lint() {
     get_programs
     step "planted defects apply" planted_defects_apply
+    step "nightly parts are listed" compare_nightly_parts
     step "figures are listed" .ci/measure/figures --list
     step "shell" .ci/lint/shell
     step "python" .ci/lint/python
@@ -31,37 +31,30 @@ part_lint() {
 
 part_quick-tests() {
     prepare
-    step "tests" with_test_settings dotnet test -c Release
+    step "tests" with_cpu_times quick dotnet test -c Release
 }
 
 part_slow-tests() {
     prepare
-    step "integration tests" with_test_settings SIMGRAPH_TESTS=slow dotnet test -c Release --no-build --project tests/Integration
+    step "integration tests" with_cpu_times slow SIMGRAPH_TESTS=slow dotnet test -c Release --no-build --project tests/Integration
     other_slow_tests
 }
 
 other_slow_tests() {
     step_once "other slow tests" \
-        with_test_settings SIMGRAPH_TESTS=slow OmittedTestProject=SimGraph.Integration.Tests dotnet test -c Release --no-build
-}
-
-part_container() {
-    prepare
-    step "default container" with_shared_compiler .ci/platforms/default-container 2
+        with_cpu_times slow SIMGRAPH_TESTS=slow OmittedTestProject=SimGraph.Integration.Tests dotnet test -c Release --no-build
 }
 
 part_reports() {
     prepare
-    step "action" with_shared_compiler .ci/checks/action
-    step "viewer" with_shared_compiler .ci/checks/viewer
+    step "action" .ci/checks/action --no-search
+    step "viewer" .ci/checks/viewer viewer navigation
 }
 
 part_builds() {
     prepare
-    step "tutorial" with_shared_compiler .ci/checks/tutorial
-
-    # One defect each for a scenario, Coyote and FsCheck. Most of the time goes to the compiler.
-    step "planted defects are found" mutants --only W06,T05,T12
+    step "the example of the README" with_shared_compiler .ci/checks/tutorial README.md
+    step "a planted defect is found" mutants --only W06
     build_other_projects
 }
 
@@ -84,7 +77,7 @@ prepare() { together build_solution get_programs; }
 
 build_solution() {
     step_once "restore" .ci/compile restore
-    step_once "build" .ci/compile build -c Release --no-restore
+    step_once "build" .ci/compile build -c Release --no-restore "${build_options[@]}"
 }
 
 get_programs() { step_once "programs" install_programs; }
@@ -94,6 +87,9 @@ with_shared_compiler() { env CustomAfterMicrosoftCommonProps="$root/.ci/lib/shar
 # The processes that the tests start, and the build tools, end before profiled code would pay. The tests choose their own caches.
 with_test_settings() { with_shared_compiler env -u XDG_CACHE_HOME SIMGRAPH_KILLS=40 DOTNET_TieredPGO=0 "$@"; }
 
+# with_cpu_times FOLDER COMMAND...: the summary lists the most expensive classes of all folders.
+with_cpu_times() { with_test_settings TEST_CPU_TIMES="$work/times/$1" "${@:2}"; }
+
 mutants() { .ci/compile "$tools_program" mutants --no-build --jobs 1 "$@"; }
 
 planted_defects_apply() {
@@ -101,6 +97,15 @@ planted_defects_apply() {
     for patch in properties/planted/{.,edits,undetected,reverted}/*.patch; do
         git apply --check "$patch" || return 1
     done
+}
+
+# The contributing guide lists exactly the parts that exist. A test that is marked for any other part would never run.
+compare_nightly_parts() {
+    local parts listed marked
+    parts=$(.ci/run --parts | sort)
+    listed=$(sed -n '/^## Nightly parts/,/^## Where/s/^|[^|]*|//p' CONTRIBUTING.md | grep -oP '\x60\K[a-z0-9-]+(?=\x60)' | sort -u)
+    marked=$(git grep -hoP '\bNightly(\(|Attribute\.MarkIf\(.*, )"\K[^"]*' -- '*.cs')
+    diff <(echo "$parts") <(echo "$listed") && diff <(echo "$parts") <(printf '%s\n' "$parts" "$marked" | sort -u)
 }
 
 # explore NAME SECONDS OPTION...

@@ -10,17 +10,53 @@ nightly_exploration() {
 }
 
 # The seed of the FsCheck properties is the date. SIMGRAPH_TEST_SEED repeats an earlier night.
+with_new_seed() { with_test_settings SIMGRAPH_TEST_SEED="${SIMGRAPH_TEST_SEED:-$(date -u +%Y%m%d)}" "$@"; }
+
 nightly_seeds() {
-    local project setting=SIMGRAPH_TEST_SEED=${SIMGRAPH_TEST_SEED:-$(date -u +%Y%m%d)}
-    local tests=("$setting" dotnet test -c Release --project)
+    local project
     get_programs
     for project in tests/{SimGraph.Tests,Database,Rules}; do
-        step "new seeds in $project" with_test_settings "${tests[@]}" "$project"
+        step "new seeds in $project" with_new_seed dotnet test -c Release --project "$project"
     done
+    step "new seeds in tests/Integration" with_new_seed dotnet test -c Release --project tests/Integration --filter-class '*Properties'
+}
 
+nightly_properties() {
     # These fail if their cases miss a listed state. Some states occur in 2 of 100 stops, so an arbitrary seed needs more cases.
-    step "new seeds in properties/Stops" with_test_settings SIMGRAPH_STOPS_FACTOR=4 SIMGRAPH_PLANS_FACTOR=2 "${tests[@]}" properties/Stops
-    step "new seeds in tests/Integration" with_test_settings "${tests[@]}" tests/Integration --filter-class '*Properties'
+    step "new seeds in properties/Stops" \
+        with_new_seed SIMGRAPH_STOPS_FACTOR=4 SIMGRAPH_PLANS_FACTOR=2 dotnet test -c Release --project properties/Stops
+}
+
+# marked_tests PART PROJECT: runs the tests that are marked [Nightly("PART")].
+marked_tests() {
+    prepare
+    step "$1 in $2" with_cpu_times "$1" dotnet test -c Release --no-build --project "$2" --filter-trait "nightly=$1"
+}
+
+nightly_suites() { marked_tests suites tests/Integration; }
+
+nightly_hosting() { marked_tests hosting tests/Integration; }
+
+nightly_commands() { marked_tests commands tests/Integration; }
+
+nightly_regression() { marked_tests regression tests/Regression; }
+
+nightly_interception() {
+    marked_tests interception tests/Interception
+    step "50 seeds of each package" \
+        with_cpu_times packages SIMGRAPH_PACKAGE_SEEDS=50 dotnet test -c Release --no-build --project tests/Packages
+}
+
+nightly_guides() {
+    prepare
+    step "tutorial" with_shared_compiler .ci/checks/tutorial docs/guide/tutorial.md
+    step "action" with_shared_compiler .ci/checks/action
+    step "report in the viewer" with_shared_compiler .ci/checks/viewer report
+}
+
+nightly_container() {
+    prepare
+    step "default container" with_shared_compiler .ci/platforms/default-container
 }
 
 nightly_newcomer() {
@@ -53,6 +89,7 @@ nightly_workflows() {
 nightly_planted() {
     prepare
     step "planted defects compile" mutants --compile-only
+    step "Coyote and FsCheck find planted defects" mutants --only T05,T12
 }
 
 nightly_states() {
