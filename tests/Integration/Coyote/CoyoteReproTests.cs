@@ -46,7 +46,7 @@ public sealed class CoyoteReproTests
         CommandRun.Of([], "repro", file).AssertIsUsageError(problem);
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_test_of_the_package_is_replayed_and_explored_without_its_framework()
     {
         using var folder = new TemporaryFolder();

@@ -100,7 +100,7 @@ public sealed class PresetTests : IDisposable
             string.Join(", ", PresetServices.ServersIn(scenario.Build)));
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public async Task The_login_method_is_the_default_of_the_server_unless_a_variable_names_it()
     {
         Write("client.sh", """
@@ -145,7 +145,7 @@ public sealed class PresetTests : IDisposable
         Assert.Contains("bad.sql:2: ERROR:  relation \"missing\" does not exist", error.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public async Task A_failover_loses_acknowledged_commits_unless_the_standby_is_synchronous()
     {
         HostedService Server(string name, params string[] arguments) => HostedService.PostgreSql(name, arguments, version: 15);

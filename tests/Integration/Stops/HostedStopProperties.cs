@@ -22,6 +22,7 @@ namespace SimGraph.Tests.Stops;
 /// No thread, timer, socket or file outlives the stop of a component that uses the real ones. SIMGRAPH_STOPS_SEED sets the seed and
 /// SIMGRAPH_STOPS_FACTOR multiplies the number of stops.
 /// </summary>
+[Nightly("seeds")]
 public sealed class HostedStopProperties(PatchingFixture fixture)
 {
     private const int StopsEach = 30;

@@ -38,7 +38,7 @@ public sealed class SuiteTests : IDisposable
     public void The_repository_has_the_program_of_each_suite() => Assert.All(
         TestSuite.All, static suite => Assert.NotNull(TestProgram.FolderOf(new Checkout(RepositoryFiles.Find()), suite.Program)));
 
-    [Theory]
+    [Theory, Nightly("commands")]
     [InlineData("coyote", "planted-lost-wakeup", 3, "Deadlock", 2)]
     [InlineData("stops", "planted-TasksEnd", 4, "stop.outlived", 1)]
     public async Task A_failure_has_a_signature_a_row_and_commands_that_repeat_it(
@@ -60,7 +60,7 @@ public sealed class SuiteTests : IDisposable
         Assert.Matches("(?s)seeds from 1: .*0 new, 1 known", await RunAsync(exitCode, soak));
     }
 
-    [Theory]
+    [Theory, Nightly("commands")]
     [InlineData("coyote/planted-lost-wakeup", 3, "Only the failing schedule: .*")]
     [InlineData("stops/planted-TasksEnd", 4, "StopPlan .*")]
     public async Task The_seed_determines_the_schedule_or_plan(string test, int exitCode, string found)
@@ -74,7 +74,7 @@ public sealed class SuiteTests : IDisposable
         Assert.NotEqual(first, await RepeatAsync($"{(1UL << 40) + 1}"));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task Each_session_continues_after_the_seeds_of_the_previous_session()
     {
         string[] soak = ["soak", "--scenario", "coyote/operation-gate", "--scenario", "stops/WorkerPool", "--time", "1ms", "--jobs", "2"];
@@ -88,7 +88,7 @@ public sealed class SuiteTests : IDisposable
         });
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task The_search_of_three_nodes_reports_the_schedules_and_states_of_each_subject()
     {
         string report = await RunAsync(0, "coyote", "--three-nodes", "--time", "1ms", "--jobs", "1");
@@ -100,7 +100,7 @@ public sealed class SuiteTests : IDisposable
         Assert.Contains("The schedules are a sample", report);
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task The_search_of_all_tests_includes_the_components_but_no_planted_defect() => Assert.Matches(
         @"(?m)^shutdown +3 .*\ncomponents +(\d+) +- +- .* \1 other tests", await RunAsync(0, "coyote", "--time", "1ms", "--jobs", "1"));
 
