@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
-import { assertNoMarkup, drawn, inPage, labelsOf, rowsOf, textsOf } from './browser.js';
+import { assertNoMarkup, drawn, inPage, labelsOf, rowsOf } from './browser.js';
 import { writeCluster, writeLostAnswer, writeStaleRead } from './pages.js';
 
 let folder, cluster, lostAnswer, staleRead;

@@ -159,7 +159,7 @@ public sealed class TaskScope : IAsyncDisposable
         TimeSpan half = limit / 2;
         while (!await _ended.WaitAsync(_host.Clock, half) && !await _ended.WaitAsync(_host.Clock, limit - half))
         {
-            IReadOnlyList<ScopedTask> alive = SnapshotListed();
+            List<ScopedTask> alive = SnapshotListed();
             if (alive.Count > 0)
             {
                 throw new StopTimeoutException(Path, limit, alive);
