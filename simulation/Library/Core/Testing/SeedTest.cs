@@ -93,9 +93,10 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
             throw new SimulationFailedException($"{shown}{cause}", violation, seed);
         }
 
-        // A passing test has no other way to report the file paths.
+        // A passing test has no other way to report the file paths. The user has asked for this run, so the console shows them too.
         string files = string.Concat(shown.Notes.Select(static note => $"\n  {note.Value}"));
-        TestOutput.WriteLine($"{shown.Run.Title}: no violation{(_caveat is null ? string.Empty : $", but {_caveat}")}.{files}");
+        string caveat = _caveat is null ? string.Empty : $", but {_caveat}";
+        TestOutput.WriteLine($"{shown.Run.Title}: no violation{caveat}.{files}", isRequested: true);
     }
 
     private IReadOnlyList<string> Explain(Func<IPlannedScenario, FailingCase> caseOf, TimeSpan time)

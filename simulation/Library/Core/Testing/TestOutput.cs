@@ -10,16 +10,21 @@ internal static class TestOutput
     /// NUnit, MSTest and TUnit attach the console to the test. xunit 3 has an output of its own instead, and <c>dotnet test</c> always
     /// prints its console.
     /// </summary>
-    public static void WriteLine(string line)
+    /// <param name="line">The result.</param>
+    /// <param name="isRequested">Whether to write it to the console under xunit 3 as well.</param>
+    public static void WriteLine(string line, bool isRequested = false)
     {
         line = LocalSecrets.OfProcess.Hide(line);
         Type? context = Type.GetType("Xunit.TestContext, xunit.v3.core", throwOnError: false);
         object? current = context?.GetProperty("Current", BindingFlags.Public | BindingFlags.Static)?.GetValue(null);
-        if (context?.GetProperty("TestOutputHelper") is { } output && output.GetValue(current) is { } helper)
+        PropertyInfo? output = context?.GetProperty("TestOutputHelper");
+        object? helper = output?.GetValue(current);
+        if (helper is not null)
         {
-            output.PropertyType.GetMethod("WriteLine", [typeof(string)])?.Invoke(helper, [line]);
+            output!.PropertyType.GetMethod("WriteLine", [typeof(string)])?.Invoke(helper, [line]);
         }
-        else
+
+        if (helper is null || isRequested)
         {
             Console.WriteLine(line);
         }
