@@ -8,11 +8,12 @@ namespace SimGraph;
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 public sealed class NightlyAttribute(string part) : Attribute, ITraitAttribute
 {
-    private const string Trait = "nightly";
+    /// <summary>Marks a row of <c>InlineData</c>, as in <c>Traits = [NightlyAttribute.Trait, "commands"]</c>.</summary>
+    public const string Trait = "nightly";
 
     public string Part { get; } = part;
 
-    /// <summary>Marks a single row of a theory.</summary>
+    /// <summary>Marks a row of <c>MemberData</c>.</summary>
     public static TRow MarkIf<TRow>(bool isNightly, string part, TRow row)
         where TRow : TheoryDataRowBase
     {

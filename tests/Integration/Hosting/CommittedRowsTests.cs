@@ -69,7 +69,7 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         });
     }
 
-    [Fact, Nightly("hosting")]
+    [Fact]
     public void MariaDB_shows_the_same_changes_after_every_restoration()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");

@@ -151,11 +151,11 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
         Assert.Contains("0 errors, 0 warnings, 3 accepted", output, StringComparison.Ordinal);
     }
 
-    [Theory, Nightly("suites")]
+    [Theory]
     [InlineData("xunit3")]
     [InlineData("nunit")]
-    [InlineData("mstest")]
-    [InlineData("tunit")]
+    [InlineData("mstest", Traits = [NightlyAttribute.Trait, "suites"])]
+    [InlineData("tunit", Traits = [NightlyAttribute.Trait, "suites"])]
     public async Task An_engine_runs_rows_fixtures_and_orders_and_shows_a_race(string framework)
     {
         TestAssembly assembly = await BuildAsync(framework);

@@ -6,14 +6,13 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs <c>simgraph test --faults</c> on web projects that have no tests.</summary>
-[Nightly("suites")]
 public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
 {
     private readonly HostedTool _tool = new(fixture);
 
     public void Dispose() => _tool.Dispose();
 
-    [Fact]
+    [Fact, Nightly("suites")]
     public async Task The_guide_leads_from_a_project_without_tests_to_a_repair()
     {
         var guide = new GuidedSample(_tool, "simulation/samples/Bakery", "docs", "guide", "integration-tests.md")

@@ -22,7 +22,6 @@ namespace SimGraph.Tests.Stops;
 /// No thread, timer, socket or file outlives the stop of a component that uses the real ones. SIMGRAPH_STOPS_SEED sets the seed and
 /// SIMGRAPH_STOPS_FACTOR multiplies the number of stops.
 /// </summary>
-[Nightly("seeds")]
 public sealed class HostedStopProperties(PatchingFixture fixture)
 {
     private const int StopsEach = 30;
@@ -46,7 +45,8 @@ public sealed class HostedStopProperties(PatchingFixture fixture)
     /// <summary>The trait lets a planted defect name the one component that must fail.</summary>
     public static TheoryData<string> Names => new(
         from name in Components
-        select new TheoryDataRow<string>(name) { Traits = { ["case"] = [name] } });
+        let row = new TheoryDataRow<string>(name) { Traits = { ["case"] = [name] } }
+        select NightlyAttribute.MarkIf(name != "ServerHost", "commands", row));
 
     private static Gen<HostedStopPlan> Plans =>
         from seed in Gen.Choose(1, 1_000_000)

@@ -14,7 +14,7 @@ public sealed class KeyValueServerSampleTests
     [Fact, Nightly("seeds")]
     public void No_confirmed_write_is_lost() => SimulationTest.Run((world, harness) => PlayAsync(world, harness, flushes: true));
 
-    [Fact, Nightly("seeds")]
+    [Fact, Slow]
     public void Without_flushes_a_power_loss_loses_confirmed_writes() => Assert.Contains(
         "history.not-linearizable",
         Assert.Throws<SimulationFailedException>(

@@ -20,7 +20,7 @@ public sealed class PlanTests
     public static TheoryData<string> Planned { get; } =
         [.. ScenarioCatalog.All.OfType<IPlannedScenario>().Select(static scenario => scenario.Name)];
 
-    [Theory, Nightly("seeds")]
+    [Theory, Slow]
     [MemberData(nameof(Planned))]
     public void A_round_tripped_plan_produces_the_same_run(string name)
     {

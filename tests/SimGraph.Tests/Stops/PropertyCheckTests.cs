@@ -29,7 +29,7 @@ public sealed class PropertyCheckTests
         Assert.Equal((smallest, "wanted"), (plan, violation.Name));
     }
 
-    [Theory, Nightly("seeds")]
+    [Theory, Slow]
     [InlineData("cluster")]
     [InlineData("fanout")]
     [InlineData("backup")]

@@ -12,7 +12,7 @@ public sealed class HnswGraphTests
     private const int Wanted = 10;
     private static readonly CancellationToken None = CancellationToken.None;
 
-    [Theory, Nightly("seeds")]
+    [Theory, Slow]
     [InlineData(VectorDistance.Cosine)]
     [InlineData(VectorDistance.Euclidean)]
     [InlineData(VectorDistance.DotProduct)]

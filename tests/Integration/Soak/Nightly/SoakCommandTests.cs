@@ -5,14 +5,13 @@ using Xunit;
 namespace SimGraph.Tests.Soak.Nightly;
 
 /// <summary>Runs sessions as real processes. The first turn always runs seed 1, however slow the machine is.</summary>
-[Nightly("commands")]
 public sealed class SoakCommandTests : IDisposable
 {
     private readonly SoakProject _project = new();
 
     public void Dispose() => _project.Dispose();
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_new_failure_is_announced_once_and_is_known_after_a_merge()
     {
         _project.Write("1.defect", "lost");
@@ -31,7 +30,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Equal("files: test.lost\n", _project.Read("told"));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_change_fails_on_each_attempt_until_a_commit_repairs_it()
     {
         // The first seed of a change is even.
@@ -45,7 +44,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Contains("0 new, 0 known", await _project.SoakAsync(0, "--change"));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task Clean_runs_count_for_a_commit_after_the_failure_and_not_for_one_before_it()
     {
         await _project.CommitAsync("good", "printf 'soak.db\\nartifacts\\n' > .gitignore");
@@ -61,7 +60,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Matches(@"\. [1-9][\d,]* clean runs since", await _project.SoakAsync(0));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_killed_session_resumes_and_announces_its_earlier_findings()
     {
         _project.Write("1.defect", "lost");
@@ -84,7 +83,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Contains($"New failure: {check} in files, seed 1\n", output);
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task The_first_bad_commit_is_found_although_an_edit_changes_the_seeds_and_a_commit_does_not_build()
     {
         await _project.CommitAsync("good", "true");
@@ -94,7 +93,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Matches(@"First bad commit: \w+ \(plant\)", await _project.SoakAsync(2, "--bisect", "9h", "--build", SoakProject.Build));
     }
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_failure_of_a_strategy_is_bisected_and_repeated_with_that_strategy()
     {
         await _project.CommitAsync("good", "true");
@@ -105,7 +104,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Contains("explore, seeds from 1: 1 run, violations: test.lost", await _project.SoakAsync(2));
     }
 
-    [Theory]
+    [Theory, Nightly("commands")]
     [InlineData("1.defect", 0, "was found by the check test.canary")]
     [InlineData("harmless", 7, "Invalid")]
     public async Task A_session_is_valid_only_if_its_planted_defect_is_found(string file, int exitCode, string verdict)

@@ -60,8 +60,8 @@ public sealed class SuiteTests : IDisposable
         Assert.Matches("(?s)seeds from 1: .*0 new, 1 known", await RunAsync(exitCode, soak));
     }
 
-    [Theory, Nightly("commands")]
-    [InlineData("coyote/planted-lost-wakeup", 3, "Only the failing schedule: .*")]
+    [Theory]
+    [InlineData("coyote/planted-lost-wakeup", 3, "Only the failing schedule: .*", Traits = [NightlyAttribute.Trait, "commands"])]
     [InlineData("stops/planted-TasksEnd", 4, "StopPlan .*")]
     public async Task The_seed_determines_the_schedule_or_plan(string test, int exitCode, string found)
     {
