@@ -99,13 +99,15 @@ planted_defects_apply() {
     done
 }
 
-# The contributing guide lists exactly the parts that exist. A test that is marked for any other part would never run.
+# The contributing guide lists exactly the parts that exist. A test that is marked for a part which omits its project would never run.
 compare_nightly_parts() {
-    local parts listed marked
-    parts=$(.ci/run --parts | sort)
+    local listed project part
     listed=$(sed -n '/^## Nightly parts/,/^## Where/s/^|[^|]*|//p' CONTRIBUTING.md | grep -oP '\x60\K[a-z0-9-]+(?=\x60)' | sort -u)
-    marked=$(git grep -hoP '\bNightly(\(|Attribute\.MarkIf\(.*, )"\K[^"]*' -- '*.cs')
-    diff <(echo "$parts") <(echo "$listed") && diff <(echo "$parts") <(printf '%s\n' "$parts" "$marked" | sort -u)
+    diff <(.ci/run --parts | sort) <(echo "$listed") || return 1
+    while read -r project part; do
+        [[ $(declare -f "nightly_$part") == *" $project"* ]] || { echo "The nightly part '$part' does not run $project."; return 1; }
+    done < <(git grep -oP '\bNightly(\(|Attribute\.(Trait|MarkIf\(.*), )"\K[^"]*' -- '*.cs' ':!tests/Tiers' \
+        | sed -E 's#^([^/]*/[^/]*)/.*:#\1 #' | sort -u)
 }
 
 # explore NAME SECONDS OPTION...

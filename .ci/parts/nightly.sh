@@ -15,9 +15,13 @@ with_new_seed() { with_test_settings SIMGRAPH_TEST_SEED="${SIMGRAPH_TEST_SEED:-$
 nightly_seeds() {
     local project
     get_programs
-    for project in tests/{SimGraph.Tests,Database,Rules}; do
+    for project in tests/SimGraph.Tests tests/Database tests/Rules; do
         step "new seeds in $project" with_new_seed dotnet test -c Release --project "$project"
     done
+    integration_properties
+}
+
+integration_properties() {
     step "new seeds in tests/Integration" with_new_seed dotnet test -c Release --project tests/Integration --filter-class '*Properties'
 }
 
