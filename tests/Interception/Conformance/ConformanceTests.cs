@@ -16,6 +16,7 @@ public sealed class ConformanceTests : IDisposable
         ["UDP"] = NetworkPrograms.UdpAsync,
         ["HTTP"] = NetworkPrograms.HttpAsync,
         ["files"] = LocalPrograms.FilesAsync,
+        ["handles"] = static notes => Task.Run(() => LocalPrograms.Handles(notes)),
         ["folders"] = static notes => Task.Run(() => LocalPrograms.Folders(notes)),
         ["waits"] = static notes => Task.Run(() => LocalPrograms.Waits(notes)),
     };

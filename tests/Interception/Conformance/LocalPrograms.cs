@@ -1,4 +1,5 @@
 using System.IO.MemoryMappedFiles;
+using Microsoft.Win32.SafeHandles;
 
 namespace SimGraph.Tests.Interception.Conformance;
 
@@ -40,6 +41,28 @@ internal static class LocalPrograms
         await using FileStream exclusive = File.Open(other, FileMode.Open);
         notes.Note(exclusive.ReadByte());
         notes.Try(() => _ = new FileInfo(path).Length);
+    }
+
+    public static void Handles(Transcript notes)
+    {
+        using FileStream file = File.Create(notes.PathOf("handle"));
+        file.Write("abc"u8);
+        SafeFileHandle handle = file.SafeFileHandle;
+        RandomAccess.FlushToDisk(handle);
+        notes.Note((handle.Type, RandomAccess.GetLength(handle)));
+
+        // A second stream begins at the position of the first.
+        file.Position = 1;
+        var second = new FileStream(file.SafeFileHandle, FileAccess.Read, bufferSize: 0);
+        notes.Note((second.Position, second.ReadByte()));
+        using (var mapped = MemoryMappedFile.CreateFromFile(file, null, 0, MemoryMappedFileAccess.Read, default, leaveOpen: true))
+        using (MemoryMappedViewAccessor view = mapped.CreateViewAccessor(0, 0, MemoryMappedFileAccess.Read))
+        {
+            notes.Note(view.ReadByte(2));
+        }
+
+        second.Dispose();
+        notes.Try(() => _ = handle.Type);
     }
 
     public static void Folders(Transcript notes)
