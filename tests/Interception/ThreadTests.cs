@@ -103,6 +103,27 @@ public sealed class ThreadTests
     }
 
     [Fact]
+    public void A_thread_that_has_released_a_lock_is_in_no_cycle_with_its_waiter() => Runs.Passing(static _ =>
+    {
+        (object outer, object inner) = (new(), new());
+        Thread other = Start(() =>
+        {
+            lock (inner)
+            {
+                Thread.Sleep(10);
+            }
+
+            lock (outer)
+            {
+            }
+        });
+        Thread.Sleep(1);
+        LockBoth(outer, inner);
+        other.Join();
+        return Task.CompletedTask;
+    });
+
+    [Fact]
     public void A_thread_that_outlives_a_stop_is_a_leak()
     {
         Violation? violation = Runs.Of(static async (world, _) =>

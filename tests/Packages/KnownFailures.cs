@@ -10,8 +10,6 @@ internal static class KnownFailures
     [
         new("Garnet", Seeds: null, new("nondeterminism.escape", "NativeDevice_CreateWithBackend of native_device"),
             "Its default device for files is a native library, which only hosted programs have a substitute for."),
-        new("Orleans", [4, 9, 20, 21, 34], new("liveness.deadlock", "GrainFactory.cs:129"),
-            "GrainFactory and ClusterManifestProvider wait for each other's locks. It is not known whether real threads can."),
         new("Quartz", [6, 23, 25, 32, 37, 52, 60, 71, 74, 80, 86, 118], new("liveness.step-limit", "exceeded 50000 steps"),
             "It repeats a timer of less than a millisecond until a job is due, and such a timer never advances the virtual clock.")
         {

@@ -163,6 +163,7 @@ internal static class LockDetours
             return true;
         }
 
+        self.AwaitedLock = gate;
         LockWaits<Waiter> waits = run.Process.LockWaits;
 #pragma warning disable CS9216 // The object serves only as a key, and is never locked as a monitor.
         waits.Add(gate, waiter, run.World.Now);
@@ -175,7 +176,7 @@ internal static class LockDetours
         finally
         {
             waits.Remove(waiter);
-            self.LockHolder = waiter.Holder = null;
+            (self.AwaitedLock, self.LockHolder, waiter.Holder) = (null, null, null);
         }
     }
 
@@ -198,7 +199,9 @@ internal static class LockDetours
             cycle.Add(next);
         }
 
-        if (cycle[^1].LockHolder == self)
+        // A waiter knows only the holder at its last attempt. If that thread has released the lock, the waiter tries again soon.
+        static bool IsStillBlocked(RunThread waiter) => Run.Baton.Ask(waiter.LockHolder!, () => waiter.AwaitedLock!.IsHeldByCurrentThread);
+        if (cycle[^1].LockHolder == self && cycle.TrueForAll(IsStillBlocked))
         {
             self.WaitsFor = "a lock";
             string waits = string.Join(", and another ", cycle.Select(Run.Waits.Describe));

@@ -24,7 +24,9 @@ internal sealed class RunThread(Thread thread)
     /// <summary>The subject of its wait, for reports.</summary>
     public string? WaitsFor { get; set; }
 
-    /// <summary>The thread that holds the lock for which it waits without a time limit.</summary>
+    public Lock? AwaitedLock { get; set; }
+
+    /// <summary>The thread that held <see cref="AwaitedLock"/> at the last attempt; null if the wait has a time limit.</summary>
     public RunThread? LockHolder { get; set; }
 
     /// <summary>Whether native code has called it, such as SQLite for a function. An exception must not pass that code.</summary>
