@@ -124,6 +124,19 @@ public sealed class ThreadTests
     });
 
     [Fact]
+    public void Time_passes_in_a_loop_over_timers_that_are_due_at_once() => Runs.Passing(static async _ =>
+    {
+        DateTime end = DateTime.UtcNow.AddMicroseconds(500);
+        for (int round = 0; DateTime.UtcNow < end; round++)
+        {
+            Assert.InRange(round, 0, 20_000);
+            var fired = new TaskCompletionSource();
+            await using var timer = new Timer(_ => fired.SetResult(), null, end - DateTime.UtcNow, Timeout.InfiniteTimeSpan);
+            await fired.Task;
+        }
+    });
+
+    [Fact]
     public void A_thread_that_outlives_a_stop_is_a_leak()
     {
         Violation? violation = Runs.Of(static async (world, _) =>

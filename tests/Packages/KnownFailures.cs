@@ -10,11 +10,6 @@ internal static class KnownFailures
     [
         new("Garnet", Seeds: null, new("nondeterminism.escape", "NativeDevice_CreateWithBackend of native_device"),
             "Its default device for files is a native library, which only hosted programs have a substitute for."),
-        new("Quartz", [6, 23, 25, 32, 37, 52, 60, 71, 74, 80, 86, 118], new("liveness.step-limit", "exceeded 50000 steps"),
-            "It repeats a timer of less than a millisecond until a job is due, and such a timer never advances the virtual clock.")
-        {
-            StepsMax = 50_000,
-        },
     ];
 
     public static Entry[] Of(string package) => Array.FindAll(All, entry => entry.Package == package);

@@ -72,7 +72,8 @@ internal sealed partial class Scheduler
                 }
                 else
                 {
-                    _idleStep = Steps;
+                    // A timer that is due at once lets no time pass, so a loop over such timers is as busy as one that never waits.
+                    _idleStep = _events.NextDue > NowTicks ? Steps : _idleStep;
                     FireNext();
                 }
             }
