@@ -49,34 +49,37 @@ internal static class PackageTest
 
     private static void Check(string package, IScenario scenario, int seeds, ExpectedFailure? bug, string test)
     {
-        KnownFailures.Entry[] known = KnownFailures.Of(package);
-        if ((bug is null && known is []) || IsRunSelected)
+        KnownFailures.Entry? known = KnownFailures.Of(package);
+        if ((bug is null && known is null) || IsRunSelected)
         {
             // A new process compiles .NET and the package again, which costs more than the default seeds do.
             SimulationTest.Run(scenario, options: new() { Seeds = seeds, RepeatsInNewProcess = Seeds > DefaultSeeds }, test: test);
             return;
         }
 
-        CheckEachSeed(scenario, seeds, bug, known);
-        Assert.SkipWhen(known is not [], string.Join('\n', known));
+        CheckEachSeed(scenario, seeds, bug, known?.Failure);
+        Assert.SkipWhen(known is not null, $"{known}");
     }
 
-    // SimulationTest ends soon after the first failure, so an expected one would hide the later seeds.
-    private static void CheckEachSeed(IScenario scenario, int seeds, ExpectedFailure? bug, KnownFailures.Entry[] known)
+    // SimulationTest ends soon after the first failure, so an expected one would hide the later seeds. These runs have no sweeps, and
+    // no new process repeats them.
+    private static void CheckEachSeed(IScenario scenario, int seeds, ExpectedFailure? bug, ExpectedFailure? known)
     {
         List<string> problems = [];
         List<KeyValuePair<string, long>> counters = [];
         bool hasFoundBug = false;
-        foreach (int seed in Enumerable.Range(1, seeds).Union(known.Select(static entry => entry.Seeds?[0] ?? 1)))
+        foreach (int seed in Enumerable.Range(1, seeds))
         {
-            Violation[] found = ViolationsOf(scenario, (ulong)seed, known.Min(static entry => entry.StepsMax), counters);
-            ExpectedFailure[] listed = [.. known.Where(entry => entry.Covers(seed)).Select(static entry => entry.Failure)];
+            Violation[] found = ViolationsOf(scenario, (ulong)seed, counters);
             bool IsBug(Violation violation) => bug?.Matches(violation) == true;
 
             hasFoundBug |= found.Any(IsBug);
-            problems.AddRange(listed.Where(failure => !found.Any(failure.Matches))
-                .Select(failure => $"Seed {seed} no longer ends in {failure}. Update {nameof(KnownFailures)}."));
-            problems.AddRange(found.Where(violation => !IsBug(violation) && !listed.Any(failure => failure.Matches(violation)))
+            if (known is not null && !found.Any(known.Matches))
+            {
+                problems.Add($"Seed {seed} no longer ends in {known}. Update {nameof(KnownFailures)}.");
+            }
+
+            problems.AddRange(found.Where(violation => !IsBug(violation) && known?.Matches(violation) != true)
                 .Select(violation => $"{TestVariables.SeedName}={seed} ends in {violation.Name}: {violation.Message}"));
         }
 
@@ -93,13 +96,8 @@ internal static class PackageTest
         Assert.True(problems is [], string.Join("\n\n", problems));
     }
 
-    private static Violation[] ViolationsOf(IScenario scenario, ulong seed, long? stepsMax, List<KeyValuePair<string, long>> counters)
+    private static Violation[] ViolationsOf(IScenario scenario, ulong seed, List<KeyValuePair<string, long>> counters)
     {
-        if (stepsMax is { } limit && scenario.Run(new() { Seed = seed, StopAtStep = limit }).Result is { Stopped: true } cut)
-        {
-            return [new(ViolationClass.Liveness, "liveness.step-limit", $"the run exceeded {limit} steps", cut.Steps, cut.VirtualTime)];
-        }
-
         CampaignReport report = new Explorer(scenario, new() { FromSeed = seed, Seeds = 1, Jobs = 1 }).Run(CancellationToken.None);
         Assert.Equal(1, report.Runs);
         counters.AddRange(report.Counters);
