@@ -31,7 +31,7 @@ public sealed class LiteDbTests
                 inserted.Add(orders.Insert(new BsonDocument { ["text"] = new string('x', 1000) }).AsInt32);
             }
         });
-        await Task.Delay(Random.Shared.Next(500, 1000));
+        await Task.Delay(Random.Shared.Next(500, 1000)); // Unseeded: the run seeds it.
         fault();
         Assert.NotEmpty(inserted);
 

@@ -17,7 +17,7 @@ public sealed class LuceneTests
         List<string> committed = [];
         Machine server = world.AddMachine("server", new MachineOptions());
         server.Boot((_, stop) => KeepIndexingAsync(committed, stop));
-        await Task.Delay(Random.Shared.Next(1000, 2000));
+        await Task.Delay(Random.Shared.Next(1000, 2000)); // Unseeded: the run seeds it.
         server.PowerLoss();
 
         int beforePowerLoss = committed.Count;

@@ -31,7 +31,7 @@ public sealed class MassTransitTests
     private static async Task RequestAsync(IServiceProvider services, CancellationToken token)
     {
         CancellationToken stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-        int number = Random.Shared.Next(1000);
+        int number = Random.Shared.Next(1000); // Unseeded: the run seeds it.
         try
         {
             Response<Doubled> response = await services.GetRequiredService<IBus>().Request<Number, Doubled>(new(number), token);

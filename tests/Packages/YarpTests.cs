@@ -29,7 +29,7 @@ public sealed class YarpTests
     private static async Task RequestAsync(CancellationToken token)
     {
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(1) };
-        int number = Random.Shared.Next(1000);
+        int number = Random.Shared.Next(1000); // Unseeded: the run seeds it.
         Assert.Equal($"backend has {number}", await http.GetStringAsync($"http://server/{number}", token));
     }
 
