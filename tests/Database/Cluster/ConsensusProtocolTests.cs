@@ -11,7 +11,7 @@ public sealed class ConsensusProtocolTests
     private const int Schedules = 2000;
     private const int StepsPerSchedule = 3000;
 
-    [Fact, Slow]
+    [Fact, Nightly("seeds")]
     public void Safety_holds_in_every_schedule_and_progress_returns_when_the_faults_end()
     {
         CampaignReport report = new Explorer(new ConsensusCoresScenario(), new ExplorerOptions { Seeds = Schedules, Jobs = 1 })

@@ -13,7 +13,8 @@ public sealed class CoyoteReproTests
 
     [Theory]
     [InlineData("An_update_is_lost_between_two_volatile_accesses", "planted-lost-update", 2, "an update got lost")]
-    [InlineData("A_lost_wakeup_is_found_as_a_deadlock", "planted-lost-wakeup", 3, "Deadlock")]
+    [InlineData(
+        "A_lost_wakeup_is_found_as_a_deadlock", "planted-lost-wakeup", 3, "Deadlock", Traits = [NightlyAttribute.Trait, "commands"])]
     public async Task A_Coyote_schedule_is_reproduced(string test, string file, int exitCode, string failure)
     {
         using var folder = new TemporaryFolder();

@@ -85,7 +85,7 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         Check(new(Awkward.Rows[..4]), report);
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void Rows_are_copied_and_updated_within_their_constraints_and_can_become_the_mark()
     {
         InstalledPrograms.RequireServer("postgres");

@@ -157,7 +157,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         }
     }
 
-    [Fact]
+    [Fact, Nightly("hosting")]
     public void Warm_processes_schedule_like_new_ones()
     {
         var reports = new List<string>();

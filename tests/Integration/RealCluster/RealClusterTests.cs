@@ -4,6 +4,7 @@ using Xunit;
 namespace SimGraph.Tests.RealCluster;
 
 /// <summary>A short version of the real-cluster test, with real processes, real sockets and kill -9.</summary>
+[Nightly("commands")]
 public sealed class RealClusterTests(ITestOutputHelper output)
 {
     [Fact]

@@ -17,8 +17,9 @@ public sealed class PlanTests
 {
     private const int Seeds = 50;
 
-    public static TheoryData<string> Planned { get; } =
-        [.. ScenarioCatalog.All.OfType<IPlannedScenario>().Select(static scenario => scenario.Name)];
+    public static TheoryData<string> Planned { get; } = new(
+        from scenario in ScenarioCatalog.All.OfType<IPlannedScenario>()
+        select NightlyAttribute.MarkIf(scenario.Name != "cluster", "seeds", new TheoryDataRow<string>(scenario.Name)));
 
     [Theory, Slow]
     [MemberData(nameof(Planned))]

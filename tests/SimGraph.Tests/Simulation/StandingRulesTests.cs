@@ -86,7 +86,7 @@ public sealed class StandingRulesTests
 
     [Theory, Slow]
     [InlineData(1_000, 1, 101_000, null)]
-    [InlineData(1_000, 20, 101_000, null)]
+    [InlineData(1_000, 20, 101_000, null, Traits = [NightlyAttribute.Trait, "seeds"])]
     [InlineData(10, 1, 12_000, null)]
     [InlineData(10, 1, 101_000, "liveness.busy-without-input")]
     public void An_ordinary_program_may_poll_or_compute(int microseconds, int timers, int waits, string? expected) =>

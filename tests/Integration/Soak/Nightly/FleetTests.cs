@@ -5,7 +5,7 @@ namespace SimGraph.Tests.Soak.Nightly;
 
 public sealed class FleetTests
 {
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task Workers_finish_the_campaign_of_a_killed_worker_and_count_each_seed_once()
     {
         await using var server = new PostgresServer();

@@ -104,7 +104,7 @@ public sealed class SuiteTests : IDisposable
     public async Task The_search_of_all_tests_includes_the_components_but_no_planted_defect() => Assert.Matches(
         @"(?m)^shutdown +3 .*\ncomponents +(\d+) +- +- .* \1 other tests", await RunAsync(0, "coyote", "--time", "1ms", "--jobs", "1"));
 
-    [Fact]
+    [Fact, Nightly("commands")]
     public async Task A_failure_ends_the_search_of_three_nodes_and_both_of_its_commands_repeat_it()
     {
         using var output = new StringWriter();

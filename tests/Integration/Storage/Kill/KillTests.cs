@@ -15,6 +15,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage.Kill;
 
+[Nightly("commands")]
 public sealed class KillTests(ITestOutputHelper output)
 {
     private const int Lanes = 2;
