@@ -11,8 +11,8 @@ check_commit() {
     part_scenarios
 }
 
-# The integration tests run one at a time, and each of these parts mostly uses one core. The other slow tests can fill every core, so they
-# come last, and the side that is ready first runs them.
+# The tests of hosting run one at a time, and each of these parts mostly uses one core. The other slow tests come last, and the side that
+# is ready first runs them.
 beside_slow_tests() {
     part_builds
     part_reports
@@ -36,11 +36,18 @@ part_quick-tests() {
 
 part_slow-tests() {
     prepare
-    step "integration tests" with_cpu_times slow SIMGRAPH_TESTS=slow dotnet test -c Release --no-build --project tests/Integration
+    integration_tests "tests of hosting" --filter-namespace
     other_slow_tests
 }
 
+# integration_tests NAME FILTER: one half of that project, so that each core can have one. A filter replaces the choice of the tier.
+integration_tests() {
+    step_once "$1" with_cpu_times "$1" \
+        dotnet test -c Release --no-build --project tests/Integration "$2" 'SimGraph.Tests.Hosting*' --filter-not-trait 'nightly=*'
+}
+
 other_slow_tests() {
+    integration_tests "other integration tests" --filter-not-namespace
     step_once "other slow tests" \
         with_cpu_times slow SIMGRAPH_TESTS=slow OmittedTestProject=SimGraph.Integration.Tests dotnet test -c Release --no-build
 }
@@ -70,7 +77,7 @@ build_other_projects() {
 
 part_scenarios() {
     build_solution
-    explore_scenarios 1
+    explore swarm 15
 }
 
 prepare() { together build_solution get_programs; }
@@ -110,13 +117,5 @@ compare_nightly_parts() {
         | sed -E 's#^([^/]*/[^/]*)/.*:#\1 #' | sort -u)
 }
 
-# explore NAME SECONDS OPTION...
+# explore NAME SECONDS OPTION...: the table in properties/Scenarios/ScenarioMix.cs divides the time among the scenarios.
 explore() { step "explore $1" "${simgraph[@]}" run --time "$2s" --from "$seed" "${@:3}"; }
-
-# The table in properties/Scenarios/ScenarioMix.cs divides the time among the scenarios.
-explore_scenarios() {
-    local factor=$1
-    explore swarm $((15 * factor))
-    explore brutal $((4 * factor)) --profile brutal
-    step "soak" "${simgraph[@]}" soak --change --time "$((4 * factor))s" --state "$work/soak-$factor.db"
-}

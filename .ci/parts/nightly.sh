@@ -4,7 +4,9 @@
 
 nightly_exploration() {
     prepare
-    explore_scenarios 9
+    explore swarm 135
+    explore brutal 36 --profile brutal
+    step "soak" "${simgraph[@]}" soak --change --time 36s --state "$work/soak.db"
     step "kills" env SIMGRAPH_KILLS=200 dotnet "tests/Integration/$built/SimGraph.Integration.Tests.dll" -class '*.KillTests'
     step "coverage" dotnet "$tools_program" coverage --known properties/unexercised.txt
 }
