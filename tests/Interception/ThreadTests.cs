@@ -118,7 +118,13 @@ public sealed class ThreadTests
             }
         });
         Thread.Sleep(1);
-        LockBoth(outer, inner);
+        lock (outer)
+        {
+            lock (inner)
+            {
+            }
+        }
+
         other.Join();
         return Task.CompletedTask;
     });
