@@ -131,7 +131,7 @@ internal static partial class Clocks
 
     /// <summary>
     /// Prints the ticks that reading some JSON takes, for which only the first run of a real process fills the library's caches. Fails if
-    /// two of the objects have the same time.
+    /// two of the objects have the same time, or if the library advances the clock for an object that reads none.
     /// </summary>
     public static int MeasureJson()
     {
@@ -139,7 +139,15 @@ internal static partial class Clocks
         Dated[] objects = JsonSerializer.Deserialize<Dated[]>("[{}, {}, {}]")!;
         Console.WriteLine($"{watch.Elapsed.Ticks} ticks");
         long[] times = [.. objects.SelectMany(static one => (long[])[one.Timestamp, one.Created.Ticks])];
-        return times.Length - times.Distinct().Count();
+        bool hasAdvanced = TicksOf(static () => JsonSerializer.Deserialize<Undated>("{}")) != TicksOf(static () => { });
+        return hasAdvanced ? 1 : times.Length - times.Distinct().Count();
+    }
+
+    private static long TicksOf(Action work)
+    {
+        long start = Stopwatch.GetTimestamp();
+        work();
+        return Stopwatch.GetTimestamp() - start;
     }
 
     private static double Read(int clock) => ReadTime(clock, out TimeSpecification time) == 0
@@ -149,6 +157,11 @@ internal static partial class Clocks
     private static partial int ReadTime(int clock, out TimeSpecification time);
 
     private readonly record struct TimeSpecification(long Seconds, long Nanoseconds);
+
+    public sealed class Undated
+    {
+        public int Number { get; set; }
+    }
 
     public sealed class Dated
     {
