@@ -28,11 +28,11 @@ public sealed class QuartzTests
     {
         Dictionary<JobKey, DateTimeOffset> starts = services.GetRequiredService<Dictionary<JobKey, DateTimeOffset>>();
         CancellationToken stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-        IScheduler scheduler = await services.GetRequiredService<ISchedulerFactory>().GetScheduler(token);
         IJobDetail job = JobBuilder.Create<NoteStart>().Build();
         DateTimeOffset due = DateTimeOffset.UtcNow.AddMilliseconds(200);
         try
         {
+            IScheduler scheduler = await services.GetRequiredService<ISchedulerFactory>().GetScheduler(token);
             await scheduler.ScheduleJob(job, TriggerBuilder.Create().StartAt(due).Build(), cancellationToken: token);
         }
         catch (SchedulerException) when (stopping.IsCancellationRequested)
