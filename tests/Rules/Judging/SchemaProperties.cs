@@ -63,7 +63,7 @@ public sealed class SchemaProperties
             Assert.Equal(plain?.Doubts, renamed?.Doubts);
         });
 
-    [Property(MaxTest = 5000), Nightly("seeds")]
+    [Property(MaxTest = 5000), Slow]
     public Property No_name_changes_a_verdict_in_a_larger_sample() => No_name_in_rows_statements_or_paths_changes_a_verdict();
 
     [Theory]
