@@ -1,25 +1,19 @@
-using System.Net.Sockets;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
 using Xunit;
+using static SimGraph.Tests.OracleOutput;
 
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>
 /// Runs the cases in tests/Programs/HostedPrograms/Oracle and tests/Programs/SystemCallCases on the real system and in the simulator, and
-/// compares their output. To run only some, set <c>SIMGRAPH_ORACLE</c> to prefixes of their names, such as <c>"Tcp FileCases.Append"</c>.
+/// compares their output.
 /// </summary>
 public sealed class OracleTests(PatchingFixture fixture) : IDisposable
 {
-    private const string Heading = "== ";
-    private const string Thrown = "!! ";
-
-    private static readonly string[] Prefixes =
-        Environment.GetEnvironmentVariable("SIMGRAPH_ORACLE")?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
-
     private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-oracle-").FullName;
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
@@ -94,30 +88,6 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
     }
 
     private static string MachineOf(string[] command) => HostedCommandText.Format(new("m", command[0], command[1..]));
-
-    // A simulated machine always has sockets for IPv6.
-    private static bool IsComparable(string name) => Socket.OSSupportsIPv6 || !name.EndsWith(".DualMode", StringComparison.Ordinal);
-
-    private static IEnumerable<string> Compare(string name, string[] real, string[] hosted)
-    {
-        if (real.Length == 1 || real.Any(static line => line.StartsWith(Thrown, StringComparison.Ordinal)))
-        {
-            return [$"{name} throws or prints nothing on the real system:", .. real.Skip(1)];
-        }
-
-        return real.SequenceEqual(hosted) ? []
-            : [$"{name} differs:", .. Enumerable.Range(0, Math.Max(real.Length, hosted.Length))
-                .Select(i => (Real: real.ElementAtOrDefault(i), Hosted: hosted.ElementAtOrDefault(i)))
-                .Where(static line => line.Real != line.Hosted)
-                .Select(static line => $"    real    {line.Real}\n    hosted  {line.Hosted}")];
-    }
-
-    /// <summary>The lines of each case, starting with its heading.</summary>
-    private static ILookup<string, string> ByCase(IEnumerable<string> lines)
-    {
-        string name = string.Empty;
-        return lines.ToLookup(line => name = line.StartsWith(Heading, StringComparison.Ordinal) ? line[Heading.Length..] : name);
-    }
 
     internal static async Task<string[]> RunOnRealSystemAsync(string[] command, string folder)
     {
