@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Packages;
 
-/// <summary>A file target of NLog behind its asynchronous wrapper, which is disposed while lines are queued.</summary>
+/// <summary>NLog writes a file through a queue, and is disposed while that still has lines.</summary>
 public sealed class NLogTests
 {
     private const string LogFile = "/logs/server.log";
