@@ -122,6 +122,16 @@ public sealed class RaceTests
     }
 
     [Fact]
+    public void A_long_loop_does_not_exhaust_the_steps() => CoyoteTest.Run(
+        static async _ =>
+        {
+            int[] prices = [.. Enumerable.Range(0, 2000)];
+            int Sum(int from) => Enumerable.Range(from, 1000).Sum(index => prices[index]);
+            Assert.Equal(1_999_000, (await Task.WhenAll(Task.Run(() => Sum(0)), Task.Run(() => Sum(1000)))).Sum());
+        },
+        Failures.Few);
+
+    [Fact]
     public void A_test_that_never_ends_fails() => Assert.Contains("did not end within 1000 steps", Failures.Of(static async platform =>
     {
         while (true)

@@ -29,6 +29,17 @@ public sealed class RewrittenCopyTests(ITestOutputHelper output)
         Assert.False(IsRewritten());
     }
 
+    [Fact]
+    public void A_failure_names_a_captured_collection_that_has_grown()
+    {
+        ConcurrentBag<int> tickets = [];
+        Assert.Contains("captures 'tickets', which keeps its items", Failures.Of(async _ =>
+        {
+            await Task.Run(() => tickets.Add(1));
+            Assert.Single(tickets);
+        }), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(3, DayOfWeek.Monday)]
     public void Captured_values_reach_the_function(int size, DayOfWeek day)

@@ -75,7 +75,7 @@ public sealed class TimeTests
         Failures.Of(static async _ =>
         {
             int count = 0;
-            await Task.Run(() => Enumerable.Range(0, 400).Sum(_ => count++)).WaitAsync(Hour);
+            await Task.Run(() => Enumerable.Range(0, 20_000).Sum(_ => count++)).WaitAsync(Hour);
         }));
 
     [Fact]

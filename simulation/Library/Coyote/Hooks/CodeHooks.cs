@@ -7,6 +7,9 @@ namespace SimGraph.Coyote.Hooks;
 /// <summary>What the rewritten copies of a test's assemblies call. The build inserts the calls (SimGraph.CoyoteRewriter).</summary>
 internal static class CodeHooks
 {
+    // This many lines with long loops fit into the steps of a schedule.
+    private const int LinesPerLimit = 20;
+
     public static void Read(string memory, string place) => Access(StepKind.Read, memory, place);
 
     public static void Write(string memory, string place) => Access(StepKind.Write, memory, place);
@@ -137,7 +140,8 @@ internal static class CodeHooks
     private static void Access(StepKind kind, string memory, string place)
     {
         // The watch pauses a thread for a few steps, in which the others must get far.
-        if ((kind == StepKind.Wait || !AccessWatch.IsOn) && CanSwitch())
+        if ((kind == StepKind.Wait || !AccessWatch.IsOn) && CanSwitch() && (kind is not (StepKind.Read or StepKind.Write)
+            || StepLog.TryCountAccess(memory, place, ScheduleThread.Current!.Schedule.Time.StepLimit / LinesPerLimit)))
         {
             StepLog.Approach();
             SchedulingPoint.Interleave();

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Microsoft.Coyote.Runtime;
 
 namespace SimGraph.Coyote.Hooks;
@@ -6,7 +7,7 @@ namespace SimGraph.Coyote.Hooks;
 /// <summary>The steps of the user's code in the latest schedule. Tests run one at a time, and so do the threads of a schedule.</summary>
 internal static class StepLog
 {
-    private const int UsesPerLineMax = 16;
+    private const int UsesPerLineMax = 16, AccessesPerLateStep = 64;
 
     private static readonly Queue<Step> Steps = [];
     private static readonly HashSet<ulong> Approaching = [];
@@ -57,8 +58,11 @@ internal static class StepLog
     }
 
     /// <summary>Returns false if this use has been a step often enough. A long loop of calls must not exhaust the steps.</summary>
-    internal static bool TryCountUse(string action, string place) =>
-        (Uses[(action, place)] = Uses.GetValueOrDefault((action, place)) + 1) <= UsesPerLineMax;
+    internal static bool TryCountUse(string action, string place) => CountUse(action, place) <= UsesPerLineMax;
+
+    /// <summary>Likewise for an access to memory. Some later ones stay steps, because the loop may wait for another thread.</summary>
+    internal static bool TryCountAccess(string memory, string place, int allUpTo) =>
+        CountUse(memory, place) is var count && (count <= allUpTo || count % AccessesPerLateStep == 0);
 
     /// <summary>Notes that this thread is about to use memory or a lock, until its next step.</summary>
     internal static void Approach()
@@ -71,4 +75,7 @@ internal static class StepLog
     }
 
     internal static Step[] ToArray() => [.. Steps];
+
+    private static int CountUse(string subject, string place) =>
+        ++CollectionsMarshal.GetValueRefOrAddDefault(Uses, (subject, place), out _);
 }

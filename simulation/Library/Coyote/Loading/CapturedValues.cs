@@ -3,6 +3,7 @@
 using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Loading;
 
@@ -15,6 +16,12 @@ internal sealed class CapturedValues(RewrittenCopies copies)
     private const BindingFlags Fields = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.DeclaredOnly;
 
     private readonly Dictionary<object, object> _copies = new(ReferenceEqualityComparer.Instance);
+    private readonly List<(string Name, object Value, int Size)> _shared = [];
+
+    /// <summary>A line for each captured collection that has changed, which a later schedule may not expect.</summary>
+    internal IEnumerable<string> Changes => _shared.Where(static one => CollectionSize.Of(one.Value) != one.Size).Select(static one =>
+        $"The function captures '{one.Name}', which keeps its items from one schedule to the next. If the test expects a new one, "
+        + "create it inside the function.").Distinct();
 
     /// <param name="value">The original.</param>
     /// <param name="name">The variable that holds it, for errors.</param>
@@ -31,7 +38,7 @@ internal sealed class CapturedValues(RewrittenCopies copies)
         {
             Delegate function => Delegate.Combine([.. function.GetInvocationList().Select(one => CopyFunction(one, type, name))]),
             Type other => copies.CounterpartOf(other),
-            _ when type == value.GetType() => value,
+            _ when type == value.GetType() => Share(value, name),
             Array { Rank: 1 } items => CopyItems(items, Array.CreateInstanceFromArrayType(type, items.Length), name),
 
             // The hashes that such a collection has stored would be wrong for the copies.
@@ -62,6 +69,12 @@ internal sealed class CapturedValues(RewrittenCopies copies)
     private static ArgumentException Refusal(string name, object value) => new(
         $"The function of a Coyote test captures '{name}', a {value.GetType()}, which cannot be passed to rewritten code. "
         + "Create it inside the function.");
+
+    private object Share(object value, string name)
+    {
+        _shared.Add((name, value, CollectionSize.Of(value)));
+        return value;
+    }
 
     private Delegate CopyFunction(Delegate function, Type type, string name)
     {

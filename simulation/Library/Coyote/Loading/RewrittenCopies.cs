@@ -67,12 +67,13 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
         MethodInfo explore = CounterpartOf(typeof(PlatformScenario))
             .GetMethod(nameof(PlatformScenario.Explore), BindingFlags.NonPublic | BindingFlags.Static)!;
         using ContextualReflectionScope scope = EnterContextualReflection();
-        var result = ((uint? FailedSeed, bool, string))explore.Invoke(
+        var result = ((uint? FailedSeed, bool, string Text))explore.Invoke(
             null, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null)!;
         captured.CopyBack();
         if (result.FailedSeed is not null)
         {
             ByProgram[test.Program] = new RewrittenCopies(test.Program, _engine);
+            result.Text = string.Join(Environment.NewLine, [result.Text, .. captured.Changes]);
         }
 
         return result;

@@ -17,7 +17,6 @@ internal sealed class ScheduleTime
     private readonly Schedule _schedule;
     private readonly CoyoteClock _clock;
     private readonly Random _chance;
-    private readonly int _stepLimit;
     private int _stallsLeft;
     private int _nextStallStep;
     private int _busySinceStep;
@@ -27,13 +26,15 @@ internal sealed class ScheduleTime
     internal ScheduleTime(Schedule schedule, CoyoteClock clock, ulong seed, CoyoteTestOptions options)
     {
         (_schedule, _clock, _chance) = (schedule, clock, new Random((int)(seed >> 33)));
-        (LongestStall, _stepLimit) = (options.LongestStall, options.StepLimit);
+        (LongestStall, StepLimit) = (options.LongestStall, options.StepLimit);
 
         // None in half of the schedules, and else 1, 2, 4 or 8.
         _stallsLeft = _chance.Next(2) << _chance.Next(4);
     }
 
     internal TimeSpan LongestStall { get; }
+
+    internal int StepLimit { get; }
 
     /// <summary>The time that has passed while threads could run.</summary>
     internal TimeSpan Stalled { get; private set; }
@@ -55,8 +56,8 @@ internal sealed class ScheduleTime
 
             // A thread that stays busy for long may be polling for the effect of a timer. Before it runs out of steps, any timer fires.
             int busySteps = _schedule.Steps - _busySinceStep;
-            bool isPolling = busySteps > Math.Max(BusyStepsMin, _stepLimit / 20);
-            bool runsOutOfSteps = busySteps > _stepLimit / 2;
+            bool isPolling = busySteps > Math.Max(BusyStepsMin, StepLimit / 20);
+            bool runsOutOfSteps = busySteps > StepLimit / 2;
             bool isChosen = _stallsLeft > 0 && _schedule.Steps >= _nextStallStep;
             bool fitsIntoStall = left <= stall - Stalled;
             bool overtakesRunningWork = fitsIntoStall && (isChosen || isPolling);
