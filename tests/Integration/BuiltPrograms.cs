@@ -5,7 +5,7 @@ namespace SimGraph.Tests;
 /// <summary>Locates the programs that are built with these tests, each in its own output folder.</summary>
 internal static class BuiltPrograms
 {
-    public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
+    public static string Configuration => RepositoryFiles.Configuration;
 
     /// <summary>The folder of <see cref="Hosted"/> as that program sees it.</summary>
     public static string FolderInRun => $"/app/tests/Programs/HostedPrograms/bin/{Configuration}/net11.0";
@@ -17,6 +17,5 @@ internal static class BuiltPrograms
 
     public static string Sample(string name) => Of($"simulation/samples/{name}", name);
 
-    public static string Of(string project, string assembly) =>
-        RepositoryFiles.Find([.. project.Split('/'), "bin", Configuration, "net11.0", $"{assembly}.dll"]);
+    public static string Of(string project, string assembly) => RepositoryFiles.OutputOf(project, assembly);
 }

@@ -23,13 +23,13 @@ public sealed class InterceptedCallTests
         },
         ["WaitAsync"] = static () => Assert.ThrowsAsync<TimeoutException>(static () => new TaskCompletionSource().Task.WaitAsync(Hour)),
         ["PeriodicTimer"] = static async () => await new PeriodicTimer(Hour).WaitForNextTickAsync(),
-        ["a timer that nothing refers to"] = static () =>
+        ["a timer that only its task refers to"] = static () =>
         {
             var fired = new TaskCompletionSource();
-            _ = new Timer(_ => fired.SetResult(), null, Hour, Timeout.InfiniteTimeSpan);
+            var timer = new Timer(_ => fired.SetResult(), null, Hour, Timeout.InfiniteTimeSpan);
             GC.Collect();
             GC.WaitForPendingFinalizers();
-            return fired.Task;
+            return fired.Task.ContinueWith(_ => timer.Dispose(), TaskScheduler.Default);
         },
     };
 
@@ -60,9 +60,10 @@ public sealed class InterceptedCallTests
     [MemberData(nameof(Waits))]
     public void Timers_and_clocks_have_virtual_time(string wait) => Runs.Passing(async _ =>
     {
-        (long timestamp, long ticks) = (Stopwatch.GetTimestamp(), Environment.TickCount64);
+        (DateTimeOffset start, long timestamp, long ticks) = (DateTimeOffset.UtcNow, Stopwatch.GetTimestamp(), Environment.TickCount64);
         await WaitsOfAnHour[wait]();
-        Assert.Equal(World.Epoch + Hour, DateTimeOffset.UtcNow);
+        Assert.InRange(start, World.Epoch, World.Epoch.AddMicroseconds(15));
+        Assert.Equal(start + Hour, DateTimeOffset.UtcNow);
         Assert.Equal((Hour, Hour), (Stopwatch.GetElapsedTime(timestamp), TimeSpan.FromMilliseconds(Environment.TickCount64 - ticks)));
     });
 

@@ -8,6 +8,12 @@ internal static class RepositoryFiles
 {
     public static string Golden { get; } = Find("tests", "Database", "Storage", "golden");
 
+    public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
+
+    /// <summary>Returns an assembly in the output folder of its own project, which is built with these tests.</summary>
+    public static string OutputOf(string project, string assembly) =>
+        Find([.. project.Split('/'), "bin", Configuration, "net11.0", $"{assembly}.dll"]);
+
     public static string Find(params string[] path)
     {
         for (DirectoryInfo? folder = new(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)

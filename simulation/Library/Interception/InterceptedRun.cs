@@ -12,6 +12,7 @@ using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Rules.Protocols.PostgreSql;
 using SimGraph.Rules.Protocols.Redis;
+using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
@@ -102,7 +103,8 @@ internal sealed class InterceptedRun : IInterception
     {
         _harness = World.Harness.Process;
         Preemptions.Begin();
-        Processes.CultureDetours.ForgetCultureOfTest();
+        PatchedRuntime.CountRuns(1);
+        CultureDetours.ForgetCultureOfTest();
         int exitCode = Environment.ExitCode;
         try
         {
@@ -111,14 +113,17 @@ internal sealed class InterceptedRun : IInterception
         }
         finally
         {
-            // The runtime itself implements this property, so it has no detour.
+            // The runtime itself implements this property, so only the calls in rewritten code are redirected.
             Environment.ExitCode = Environment.ExitCode == 0 ? 0 : exitCode;
             IEnumerable<object?> owned = _parts.Values.Concat(_handles.Select(static one => one?.Value));
             owned.OfType<IDisposable>().ToList().ForEach(static one => one.Dispose());
+            PatchedRuntime.CountRuns(-1);
         }
     }
 
-    public RunResult Explain(RunResult result) => _kernel?.Refusals.Explain(result) ?? result;
+    public void Start(Incarnation process) => Part<ProcessTable>().Start(process);
+
+    public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result);
 
     /// <summary>Returns the part of the run that has this type. If it is disposable, it is disposed when the run is over.</summary>
     public T Part<T>()

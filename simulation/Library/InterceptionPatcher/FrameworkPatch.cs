@@ -44,7 +44,7 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
             }
             else
             {
-                AssemblyRewriter.Rewrite(modules[file], isOfDotNet: true, isOfTests: false);
+                AssemblyRewriter.Rewrite(modules[file], Origin.Framework);
             }
         }
 

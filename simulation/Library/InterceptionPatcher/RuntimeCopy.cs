@@ -1,6 +1,7 @@
 // The host of .NET takes the runtime from the first libcoreclr that deps.json lists, and the runtime takes its core library from the same
-// folder. So a copy of these few files is enough; all other assemblies come from the installed framework, which is never changed.
+// folder. All assemblies that are not patched come from the installed framework, which is never changed.
 
+using System.Reflection.PortableExecutable;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
@@ -49,6 +50,7 @@ internal sealed class RuntimeCopy(string output, FrameworkPatch patch)
         string[] native = [.. Directory.GetFiles(Installed).Select(Path.GetFileName).OfType<string>().Where(IsOfRuntime)];
         Array.ForEach(native, file => File.Copy(Path.Join(Installed, file), Path.Join(_folder, file)));
         string[] files = [.. native, .. patch.Apply(Installed, _folder)];
+        Complete(files);
         DependencyFile.Create(Path.Join(_folder, PatchedFiles.Dependencies), AssetsOf(files));
 
         // Written last, so that the next build repeats an interrupted patch.
@@ -63,6 +65,26 @@ internal sealed class RuntimeCopy(string output, FrameworkPatch patch)
         if (folder.Read(Detour.CoreFile).GetType(PatchedFiles.HookType) is null)
         {
             patch.Apply(output, output);
+        }
+    }
+
+    // A compiler in a test looks for the other assemblies beside the core library. The host never loads these copies. Native libraries are
+    // left out, because the patched assemblies would load a second instance of each.
+    private void Complete(string[] patched)
+    {
+        foreach (string file in Directory.GetFiles(Installed, "*.dll").Where(file => !patched.Contains(Path.GetFileName(file))))
+        {
+            using var image = new PEReader(File.OpenRead(file));
+            if (image.HasMetadata)
+            {
+                File.Copy(file, Path.Join(_folder, Path.GetFileName(file)));
+            }
+        }
+
+        string folder = Directory.CreateDirectory(Path.Join(_folder, PatchedFiles.PatcherFolder)).FullName;
+        foreach (Type type in (Type[])[typeof(RuntimeCopy), typeof(Mono.Cecil.ModuleDefinition), typeof(Mono.Cecil.Rocks.MethodBodyRocks)])
+        {
+            File.Copy(type.Assembly.Location, Path.Join(folder, Path.GetFileName(type.Assembly.Location)));
         }
     }
 

@@ -57,9 +57,7 @@ public sealed class OracleTests(OracleTests.PlainRun plain) : IClassFixture<Orac
     {
         public PlainRun()
         {
-            string configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
-            string program =
-                RepositoryFiles.Find("tests", "Programs", "HostedPrograms", "bin", configuration, "net11.0", "SimGraph.HostedPrograms.dll");
+            string program = RepositoryFiles.OutputOf("tests/Programs/HostedPrograms", "SimGraph.HostedPrograms");
             ProcessTextOutput run =
                 Process.RunAndCaptureText("dotnet", [program, "oracle", Folder, .. CaseRunner.Names(OracleOutput.Prefixes)]);
             Assert.True(run.ExitStatus.ExitCode == 0, run.StandardError);

@@ -13,6 +13,10 @@ public sealed partial class Incarnation
     /// <summary>How it has ended; null while it is alive.</summary>
     internal ProcessExit? Exit { get; private set; }
 
+    /// <summary>As for a task in a scope, cancellation after a stop request counts as a clean end of the program.</summary>
+    internal bool IsCleanEnd(Exception? failure) =>
+        failure is null || (failure is OperationCanceledException && StopRequest.IsCancellationRequested);
+
     /// <summary>Whether a fault explains the exception. None explains a failed assertion, or a mistake such as a null reference.</summary>
     internal bool IsExcused(Exception exception) => MayFail && !IsDefect(exception) && !IsMisuse(exception.GetBaseException());
 

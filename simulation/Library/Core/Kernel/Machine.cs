@@ -298,8 +298,7 @@ public sealed class Machine
             return;
         }
 
-        // As for a task in a scope, cancellation after a stop request counts as a clean stop.
-        if (failure is null || (failure is OperationCanceledException && process.StopRequest.IsCancellationRequested))
+        if (process.IsCleanEnd(failure))
         {
             GracefulExit.Check(process, () => EndProcess(new ProcessExit(ProcessExitKind.Returned), TraceKind.Exit));
             if (this == World.Harness)
@@ -310,17 +309,27 @@ public sealed class Machine
             return;
         }
 
-        Abort(failure);
+        EndWithFailure(failure!);
+    }
+
+    /// <summary>Ends the process after an exception outside its main task, unless its own handler accepts that.</summary>
+    internal void Abort(Exception failure)
+    {
+        if (Process?.Handlers?.Handles(failure) is not true)
+        {
+            EndWithFailure(failure);
+        }
     }
 
     /// <summary>Ends the process with a failure, which is a violation unless the scenario expects it.</summary>
-    internal void Abort(Exception failure)
+    internal void EndWithFailure(Exception failure)
     {
         if (!ExpectsFailure(failure) && Process?.IsExcused(failure) is not true)
         {
             World.Fail(Violation.OfUnhandled(failure, Name, "failed").WithSubject($"the program of {Name}"));
         }
 
+        (World.Violation is null ? Process?.Handlers : null)?.RaiseUnhandled(failure);
         EndProcess(new ProcessExit(ProcessExitKind.Failed, failure), TraceKind.Abort);
     }
 

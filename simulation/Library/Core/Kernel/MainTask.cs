@@ -14,6 +14,7 @@ internal sealed class MainTask(
         try
         {
             entry.Task = task;
+            machine.World.Interceptor?.Start(task.Incarnation);
             task.Body = program(platform, task.Incarnation.StopRequest.Token);
             await task.Body;
         }
@@ -22,6 +23,11 @@ internal sealed class MainTask(
 #pragma warning restore CA1031
         {
             failure = exception;
+        }
+
+        if (task.Incarnation is { IsAlive: true, Handlers: { } handlers } && task.Incarnation.IsCleanEnd(failure))
+        {
+            failure = handlers.RaiseExit() ?? failure;
         }
 
         // A failed task would keep its exception and all that it refers to.

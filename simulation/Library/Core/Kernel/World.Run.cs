@@ -60,7 +60,8 @@ public sealed partial class World
         { HostsPrograms: true } => null,
         { TracksTasks: true } when TrackingGap.Reason is { } reason => reason,
         _ when IsIntercepted => PatchedRuntime.Problem,
-        _ => DotNetCode.IsSimulated ? null : EscapeListener.Problem,
+        _ when DotNetCode.IsSimulated => null,
+        _ => (Options.TracksTasks ? PatchedRuntime.Absence : null) ?? EscapeListener.Problem,
     };
 
     private SchedulerEnd RunOnThisThread(Func<World, IPlatform, Task> scenario)

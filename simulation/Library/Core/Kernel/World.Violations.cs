@@ -75,9 +75,14 @@ public sealed partial class World
             return;
         }
 
+        if (task.Incarnation is { IsAlive: true, Handlers: { } handlers } && handlers.Handles(exception))
+        {
+            return;
+        }
+
         if (task.Incarnation.IsAlive && task.Incarnation.IsExcused(exception))
         {
-            machine.Abort(exception);
+            machine.EndWithFailure(exception);
             return;
         }
 

@@ -37,9 +37,29 @@ internal static class ConsoleDetours
     [Replaces(ConsoleType, "get_IsErrorRedirected")]
     private static bool IsRedirected() => true;
 
-    [Replaces(ConsoleType, "ReadKey")]
-    private static ConsoleKeyInfo ReadKey() =>
-        throw new InvalidOperationException("a simulated process has no console from which to read keys");
+    [Detour(ConsoleType, "ReadKey")]
+    [Detour(ConsoleType, "get_KeyAvailable")]
+    private static void ReadKey() => throw new InvalidOperationException("a simulated process has no console from which to read keys");
+
+    [Replaces(ConsoleType, "get_WindowWidth")]
+    [Replaces(ConsoleType, "get_BufferWidth")]
+    [Replaces(ConsoleType, "get_LargestWindowWidth")]
+    private static int GetWidth() => 80;
+
+    [Replaces(ConsoleType, "get_WindowHeight")]
+    [Replaces(ConsoleType, "get_BufferHeight")]
+    [Replaces(ConsoleType, "get_LargestWindowHeight")]
+    private static int GetHeight() => 24;
+
+    [Replaces(ConsoleType, "get_CursorLeft")]
+    [Replaces(ConsoleType, "get_CursorTop")]
+    private static int GetCursor() => 0;
+
+    [Replaces(ConsoleType, "GetCursorPosition")]
+    private static (int Left, int Top) GetPosition() => (0, 0);
+
+    [Replaces(ConsoleType, "get_TreatControlCAsInput")]
+    private static bool ReadsControlC() => false;
 
     [Replaces(ConsoleType, "OpenStandardInput")]
     private static Stream OpenInput() => Stream.Null;
@@ -52,6 +72,12 @@ internal static class ConsoleDetours
     [Replaces(ConsoleType, "set_BackgroundColor")]
     [Replaces(ConsoleType, "ResetColor")]
     [Replaces(ConsoleType, "set_Title")]
+    [Replaces(ConsoleType, "set_InputEncoding")]
+    [Replaces(ConsoleType, "set_OutputEncoding")]
+    [Replaces(ConsoleType, "set_TreatControlCAsInput")]
+    [Replaces(ConsoleType, "set_CursorVisible")]
+    [Replaces(ConsoleType, "SetCursorPosition")]
+    [Replaces(ConsoleType, "Beep")]
     [Replaces(ConsoleType, "Clear")]
     private static void ChangeTerminal()
     {

@@ -2,7 +2,6 @@ using System.Collections;
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 using SimGraph.Simulation.Interception.Hosts;
@@ -11,7 +10,7 @@ using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
 
-/// <summary>Gives each process its own name, processors, variables, assemblies, signals and exit.</summary>
+/// <summary>Gives each process its own name, processors, variables, assemblies and signals.</summary>
 internal static class EnvironmentDetours
 {
     private const string EnvironmentType = "System.Environment";
@@ -57,20 +56,11 @@ internal static class EnvironmentDetours
     [Detour("System.Diagnostics.Process, System.Diagnostics.Process", "StartCore")]
     private static void StartProcess() => throw Run.Refuse("starts a real process");
 
-    [Replaces(EnvironmentType, "Exit")]
-    private static void Exit(int code) => End($"Environment.Exit({code})", isClean: code == 0);
-
-    // A failed Debug.Assert ends here too.
-    [Replaces(EnvironmentType, "FailFast")]
-    private static void FailFast(string? message) => End($"Environment.FailFast(\"{message}\")", isClean: false);
-
     // A handler would keep its run in memory, and be called for other tests. A listener would get the events of the real process.
-    [Detour("System.AppDomain", "add_ProcessExit")]
     [Detour("System.AppDomain", "add_DomainUnload")]
-    [Detour("System.AppDomain", "add_UnhandledException")]
     [Detour("System.AppDomain", "add_FirstChanceException")]
     [Detour("System.AppDomain", "add_AssemblyLoad")]
-    [Detour("System.Runtime.Loader.AssemblyLoadContext", "add_Unloading")]
+    [Detour("System.Diagnostics.Contracts.Contract", "add_ContractFailed")]
     [Detour("System.Threading.Tasks.TaskScheduler", "add_UnobservedTaskException")]
     [Detour("System.Diagnostics.Tracing.EventListener", ".ctor")]
     [Detour("System.Diagnostics.Tracing.EventListener", "EnableEvents")]
@@ -94,6 +84,9 @@ internal static class EnvironmentDetours
     [Replaces("System.Reflection.Assembly", "GetEntryAssembly")]
     private static Assembly? GetEntryAssembly() => Run.Process.Part<EntryAssembly>().Value;
 
+    [Replaces("System.Reflection.Assembly", "SetEntryAssembly")]
+    private static void SetEntryAssembly(Assembly? assembly) => Run.Process.Part<EntryAssembly>().Value = assembly;
+
     // The real list depends on what earlier runs have loaded. This one has the core library, and all that the project has in its output.
     [Replaces("System.AppDomain", "GetAssemblies")]
     private static Assembly[] GetAssemblies()
@@ -106,22 +99,6 @@ internal static class EnvironmentDetours
             .. PatchedRuntime.Assemblies.Select(static one => Path.GetFileNameWithoutExtension(one.File)).Distinct()
                 .Select(name => ApplicationName.TryLoad(context, new AssemblyName(name))).OfType<Assembly>(),
         ])];
-    }
-
-    // The thread never continues, so no finally block runs.
-    private static void End(string call, bool isClean)
-    {
-        Incarnation process = Run.Process.Incarnation;
-        if (Run.Process.IsRunning && isClean && process.Machine != Run.World.Harness)
-        {
-            process.Machine.ExitHosted(failure: null);
-        }
-        else if (Run.Process.IsRunning)
-        {
-            process.Machine.Abort(ExceptionDispatchInfo.SetCurrentStackTrace(new ProcessExitException(call)));
-        }
-
-        throw Run.Waits.WaitForever();
     }
 
     private sealed class Signals : Dictionary<PosixSignalRegistration, CancellationTokenRegistration>;
@@ -155,13 +132,9 @@ internal static class EnvironmentDetours
     // The real one is a test runner, or the command simgraph. A host looks for its controllers there.
     private sealed class EntryAssembly
     {
-        public Assembly? Value { get; } = InterceptedRun.Really(static () => new StackTrace().GetFrames()
+        public Assembly? Value { get; set; } = InterceptedRun.Really(static () => new StackTrace().GetFrames()
             .Select(static frame => frame.GetMethod()?.DeclaringType).TakeWhile(static type => type != typeof(Scheduler))
             .FirstOrDefault(static type => CallSites.IsOwn(type) && type!.Assembly.EntryPoint is not null) is { } caller
             ? ApplicationName.ProgramOf(caller.Assembly) : Assembly.GetEntryAssembly());
     }
 }
-
-/// <summary>The failure of a process that has called <c>Environment.Exit</c> with an error, or <c>FailFast</c>.</summary>
-#pragma warning disable CA1032, CA1064 // No code should create or catch it.
-internal sealed class ProcessExitException(string call) : Exception($"{call} has ended the process");

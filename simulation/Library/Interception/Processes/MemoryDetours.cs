@@ -2,6 +2,7 @@
 // process that has crashed.
 
 using System.Diagnostics;
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using SimGraph.Simulation.Interception.Native;
@@ -54,6 +55,8 @@ internal static class MemoryDetours
 
     [Detour("System.WeakReference", "Create")]
     [Detour("System.WeakReference`1", "Create")]
+    [Detour("System.WeakReference", "set_Target")]
+    [Detour("System.WeakReference`1", "SetTarget")]
     private static void HoldWeakly(object reference, object? target) => Run.Part<WeaklyHeld>().Add(target);
 
     [Replaces("System.Runtime.GCSettings", "set_LatencyMode")]
@@ -69,10 +72,17 @@ internal static class MemoryDetours
     [Replaces("System.GC", "GetTotalMemory")]
     [Replaces("System.GC", "GetTotalAllocatedBytes")]
     [Replaces("System.Environment", "get_WorkingSet")]
-    [Replaces(ProcessType, "get_WorkingSet64")]
-    [Replaces(ProcessType, "get_PrivateMemorySize64")]
-    [Replaces(ProcessType, "get_VirtualMemorySize64")]
     private static long GetUsed() => Used;
+
+    [Replaces(ProcessType, "GetProcessInfo")]
+    private static object DescribeProcess()
+    {
+        Type type = typeof(Process).Assembly.GetType("System.Diagnostics.ProcessInfo", throwOnError: true)!;
+        object sizes = Activator.CreateInstance(type, nonPublic: true)!;
+        FieldInfo[] fields = Array.FindAll(type.GetFields(RuntimeMembers.Any), static one => one.FieldType == typeof(long));
+        Array.ForEach(fields, one => one.SetValue(sizes, Used));
+        return sizes;
+    }
 
     [Replaces("System.GC", "CollectionCount")]
     [Replaces(ProcessType, "get_HandleCount")]

@@ -22,6 +22,10 @@ internal static class StaticDetours
     [Replaces(PatchedFiles.HookType, "NoteCall")]
     private static void NoteCall(object? task, RuntimeTypeHandle caller, string place) => Fields.Calls.Add(task, caller, place);
 
+    [Replaces(PatchedFiles.HookType, "NoteRead")]
+    private static void NoteRead(RuntimeTypeHandle type, string field) =>
+        InterceptedRun.Current.Part<ScenarioReads>().Add(InterceptedRun.Current.Process.Incarnation, type, field);
+
     [Replaces(PatchedFiles.HookType, "IsInRun")]
     private static bool IsInRun() => true;
 

@@ -17,6 +17,9 @@ internal enum Hook
     /// <summary><c>void (object created)</c>: an object may have a finalizer.</summary>
     Create,
 
+    /// <summary><c>void (object timer, string place)</c>: nothing refers to a new timer.</summary>
+    DropTimer,
+
     /// <summary><c>void (object task, RuntimeTypeHandle caller, string place)</c>: the task of a call is not awaited at once.</summary>
     NoteCall,
 
@@ -25,6 +28,15 @@ internal enum Hook
 
     /// <summary><c>int (int id)</c>: the number to add to the ID of a thread.</summary>
     ShiftThreadId,
+
+    /// <summary><c>int (int hash, RuntimeTypeHandle caller)</c>: the number to add to the hash code of a string.</summary>
+    ShiftHash,
+
+    /// <summary><c>ref byte ()</c>: the memory of the exit code.</summary>
+    FindExitCode,
+
+    /// <summary><c>void (RuntimeTypeHandle type, string field)</c>: the test assembly reads a static field.</summary>
+    NoteRead,
 
     /// <summary><c>void (long point, string place, string assembly)</c>: other threads may run first.</summary>
     Preempt,

@@ -1,5 +1,7 @@
 // A rewritten assembly must still run anywhere, for example as a program that a test starts. So it refers to no other assembly. A class of
 // its own looks for the hooks by reflection, and calls them through function pointers if it has found them.
+//
+// Ordinary tests must stay fast. So the core library counts the runs in progress, and code calls no hook while there is none.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -12,10 +14,12 @@ namespace SimGraph.InterceptionPatcher.Rewriting;
 internal sealed class HookBridge
 {
     private const TypeAttributes StaticClass = TypeAttributes.Abstract | TypeAttributes.Sealed | TypeAttributes.BeforeFieldInit;
+    private const string AddressOfRuns = "AddressOfRuns";
 
     private readonly ModuleDefinition _module;
     private readonly TypeDefinition _class;
     private readonly Dictionary<string, MethodDefinition> _methods = [];
+    private FieldDefinition? _runs;
 
     private HookBridge(ModuleDefinition module, TypeDefinition type)
     {
@@ -39,6 +43,12 @@ internal sealed class HookBridge
             Append(bridge._methods[$"{hook}"], DefaultOf(bridge._methods[$"{hook}"].ReturnType));
         }
 
+        // The runtime never moves a number in a static field of the core library.
+        var runs = new FieldDefinition(PatchedFiles.RunsField, FieldAttributes.Public | FieldAttributes.Static, core.TypeSystem.Int32);
+        bridge._class.Fields.Add(runs);
+        MethodDefinition address = AddMethod(bridge._class, AddressOfRuns, core.TypeSystem.IntPtr);
+        address.IsPublic = true;
+        Append(address, Create(OpCodes.Ldsflda, runs), Create(OpCodes.Conv_U));
         return bridge;
     }
 
@@ -64,6 +74,14 @@ internal sealed class HookBridge
 
     public Instruction Call(Hook hook) =>
         Create(OpCodes.Call, _methods.TryGetValue($"{hook}", out MethodDefinition? known) ? known : Add(hook));
+
+    /// <summary>Creates code that jumps to an instruction unless a run is in progress, on any thread.</summary>
+    public Instruction[] UnlessAnyRun(Instruction target)
+    {
+        _runs ??= AddRuns();
+        return [Create(OpCodes.Ldsfld, _runs), Create(OpCodes.Brfalse_S, target), Create(OpCodes.Ldsfld, _runs), Create(OpCodes.Ldind_I4),
+            Create(OpCodes.Brfalse_S, target)];
+    }
 
     /// <summary>Returns a method of the bridge, which <paramref name="define"/> adds to it at the first use.</summary>
     public MethodDefinition MethodOf(string name, Func<TypeDefinition, MethodDefinition> define)
@@ -111,6 +129,10 @@ internal sealed class HookBridge
             Hook.NoteCall => [types.Void, types.Object, TypeHandle, types.String],
             Hook.Create or Hook.Write => [types.Void, types.Object],
             Hook.ShiftThreadId => [types.Int32, types.Int32],
+            Hook.ShiftHash => [types.Int32, types.Int32, TypeHandle],
+            Hook.FindExitCode => [new ByReferenceType(types.Byte)],
+            Hook.DropTimer => [types.Void, types.Object, types.String],
+            Hook.NoteRead => [types.Void, TypeHandle, types.String],
             Hook.Preempt => [types.Void, types.Int64, types.String, types.String],
             Hook.CallNative => [types.Boolean, TypeHandle, types.String, types.String, types.Object],
             _ => [types.Object, types.String, new ArrayType(types.Object), TypeHandle],
@@ -120,30 +142,41 @@ internal sealed class HookBridge
         return method;
     }
 
-    // static R Hook(arguments) => address == 0 ? default : address(arguments);
+    // static R Hook(arguments) => *Runs == 0 ? default : address(arguments);
     private MethodDefinition Add(Hook hook)
     {
-        var address = new FieldDefinition(
-            $"{hook}", FieldAttributes.Private | FieldAttributes.Static | FieldAttributes.InitOnly, _module.TypeSystem.IntPtr);
-        _class.Fields.Add(address);
+        FieldDefinition address = AddAddress($"{hook}");
         MethodDefinition method = _methods[$"{hook}"] = Declare(hook, MethodAttributes.Assembly);
         var site = new CallSite(method.ReturnType);
         method.Parameters.ToList().ForEach(one => site.Parameters.Add(new(one.ParameterType)));
-        Instruction found = Create(OpCodes.Nop);
-        Append(method, [Create(OpCodes.Ldsfld, address), Create(OpCodes.Brtrue, found), .. DefaultOf(method.ReturnType)]);
-        Append(method, [found, .. method.Parameters.Select(static one => Create(OpCodes.Ldarg, one)), Create(OpCodes.Ldsfld, address),
-            Create(OpCodes.Calli, site)]);
+        Instruction idle = Create(OpCodes.Nop);
+        Append(method, [.. UnlessAnyRun(idle), .. method.Parameters.Select(static one => Create(OpCodes.Ldarg, one)),
+            Create(OpCodes.Ldsfld, address), Create(OpCodes.Calli, site)]);
+        Append(method, [idle, .. DefaultOf(method.ReturnType)]);
+        return method;
+    }
 
-        MethodDefinition find = MethodOf("Find", DefineFind);
+    // static readonly int* Runs = Find("AddressOfRuns") is not 0 and var found ? found() : null;
+    private FieldDefinition AddRuns()
+    {
+        Instruction missing = Create(OpCodes.Nop);
+        return AddAddress(
+            AddressOfRuns, Create(OpCodes.Dup), Create(OpCodes.Brfalse_S, missing),
+            Create(OpCodes.Calli, new CallSite(_module.TypeSystem.IntPtr)), missing);
+    }
+
+    // Adds a field, which the static constructor fills with the address of a method of the core library, or with what code makes of it.
+    private FieldDefinition AddAddress(string name, params Instruction[] convert)
+    {
+        var address = new FieldDefinition(
+            name, FieldAttributes.Assembly | FieldAttributes.Static | FieldAttributes.InitOnly, _module.TypeSystem.IntPtr);
+        _class.Fields.Add(address);
         MethodDefinition initializer = MethodOf(".cctor", DefineInitializer);
         initializer.IsPrivate = true;
-        foreach (Instruction next in (Instruction[])[Create(OpCodes.Stsfld, address), Create(OpCodes.Call, find),
-            Create(OpCodes.Ldstr, $"{hook}")])
-        {
-            initializer.Body.Instructions.Insert(0, next);
-        }
-
-        return method;
+        StaticFieldRewriter.Prepend(
+            initializer,
+            [Create(OpCodes.Ldstr, name), Create(OpCodes.Call, MethodOf("Find", DefineFind)), .. convert, Create(OpCodes.Stsfld, address)]);
+        return address;
     }
 
     private MethodDefinition DefineInitializer(TypeDefinition owner)

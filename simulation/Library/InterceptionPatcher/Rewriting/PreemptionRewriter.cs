@@ -94,9 +94,10 @@ internal sealed class PreemptionRewriter(HookBridge bridge)
     {
         TypeSystem types = bridge.Module.TypeSystem;
         MethodDefinition call = HookBridge.AddMethod(owner, "PreemptHere", types.Void, types.Int64, types.String);
-        HookBridge.Append(
-            call, Create(OpCodes.Ldarg_0), Create(OpCodes.Ldarg_1), Create(OpCodes.Ldstr, bridge.Module.Assembly.Name.Name),
-            bridge.Call(Hook.Preempt));
+        Instruction end = Create(OpCodes.Nop);
+        HookBridge.Append(call, [.. bridge.UnlessAnyRun(end), Create(OpCodes.Ldarg_0), Create(OpCodes.Ldarg_1),
+            Create(OpCodes.Ldstr, bridge.Module.Assembly.Name.Name), bridge.Call(Hook.Preempt), end]);
+        call.AggressiveInlining = true;
         return call;
     }
 }

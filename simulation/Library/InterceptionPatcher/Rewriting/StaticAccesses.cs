@@ -116,18 +116,19 @@ internal sealed class StaticAccesses(HookBridge bridge, TypeDefinition caller, b
         MethodDefinition accessor = access == OpCodes.Stsfld ? HookBridge.AddMethod(caller, name, types.Void, type)
             : HookBridge.AddMethod(caller, name, access == OpCodes.Ldsflda ? new ByReferenceType(type) : type);
         Instruction[] Order() => isVolatile ? [Create(OpCodes.Volatile)] : [];
-        Instruction real = Create(OpCodes.Pop);
+        (Instruction missing, Instruction real) = (Create(OpCodes.Pop), Create(OpCodes.Nop));
         Instruction[] find =
         [
-            Create(OpCodes.Ldtoken, field.DeclaringType), Create(OpCodes.Ldstr, field.Name),
-                Create(OpCodes.Ldc_I8, PatchedFiles.HashOf(field.Name)),
-            bridge.Call(Hook.FindField), Create(OpCodes.Dup), Create(OpCodes.Brfalse_S, real),
+            .. bridge.UnlessAnyRun(real), Create(OpCodes.Ldtoken, field.DeclaringType), Create(OpCodes.Ldstr, field.Name),
+            Create(OpCodes.Ldc_I8, PatchedFiles.HashOf(field.Name)), bridge.Call(Hook.FindField), Create(OpCodes.Dup),
+            Create(OpCodes.Brfalse_S, missing),
         ];
+        accessor.AggressiveInlining = true;
         if (access != OpCodes.Stsfld)
         {
             HookBridge.Append(
                 accessor, [.. find, .. access == OpCodes.Ldsfld ? [.. Order(), Create(OpCodes.Ldobj, type)] : Array.Empty<Instruction>()]);
-            HookBridge.Append(accessor, [real, .. Order(), Create(access, field)]);
+            HookBridge.Append(accessor, [missing, real, .. Order(), Create(access, field)]);
             return accessor;
         }
 
@@ -135,7 +136,7 @@ internal sealed class StaticAccesses(HookBridge bridge, TypeDefinition caller, b
             : [Create(OpCodes.Ldc_I4_1),
             Create(OpCodes.Stsfld, bridge.MarkOf(PatchedFiles.AssignmentMarkOf(field.DeclaringType.FullName, field.Name)))];
         HookBridge.Append(accessor, [.. find, Create(OpCodes.Ldarg_0), .. Order(), Create(OpCodes.Stobj, type)]);
-        HookBridge.Append(accessor, [real, Create(OpCodes.Ldarg_0), .. Order(), Create(access, field), .. mark]);
+        HookBridge.Append(accessor, [missing, real, Create(OpCodes.Ldarg_0), .. Order(), Create(access, field), .. mark]);
         return accessor;
     }
 }

@@ -42,7 +42,9 @@ internal sealed class StaticFieldRewriter(HookBridge bridge, bool isOfTests)
                     Prepend(method, Token(type), RunConstructor());
                 }
 
-                if (ofModule is not null && type != ofModule && (method.IsStatic || method.IsConstructor))
+                // The module initializer may itself need a lambda, whose class must not start it again before that has its instance.
+                if (ofModule is not null && type != ofModule && !PatchedFiles.IsOfCompiler(type.Name)
+                    && (method.IsStatic || method.IsConstructor))
                 {
                     Prepend(method, Token(ofModule), RunConstructor());
                 }
@@ -84,7 +86,7 @@ internal sealed class StaticFieldRewriter(HookBridge bridge, bool isOfTests)
         }
 
         var owner = new TypeDefinition(
-            string.Empty, "<ModuleInitializer>", TypeAttributes.Abstract | TypeAttributes.Sealed, _module.TypeSystem.Object);
+            string.Empty, PatchedFiles.ModuleInitializerType, TypeAttributes.Abstract | TypeAttributes.Sealed, _module.TypeSystem.Object);
         _module.Types.Add(owner);
         _ = initializer.Body;
         global.Methods.Remove(initializer);

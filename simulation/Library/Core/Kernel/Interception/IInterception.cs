@@ -11,6 +11,9 @@ internal interface IInterception
     /// <summary>Runs the loop of the scheduler. If a step blocks, another thread continues the loop.</summary>
     SchedulerEnd Drive(Func<SchedulerEnd> loop);
 
+    /// <summary>Is the first call of a process.</summary>
+    void Start(Incarnation process);
+
     /// <summary>Adds what only the simulated system knows about a violation.</summary>
     RunResult Explain(RunResult result);
 }

@@ -23,6 +23,15 @@ internal static class PatchedFiles
     /// <summary>A field of that class. It exists if each simulated process has its own static fields of the assembly.</summary>
     public const string StaticsMark = "HasStaticsPerProcess";
 
+    /// <summary>The class whose static constructor is the module initializer of a rewritten assembly.</summary>
+    public const string ModuleInitializerType = "<ModuleInitializer>";
+
+    /// <summary>A field of the bridge in the test assembly.</summary>
+    public const string TestsMark = "IsOfTests";
+
+    /// <summary>The field of the hooks' class that counts the runs in progress. While it is 0, rewritten code calls no hook.</summary>
+    public const string RunsField = "Runs";
+
     /// <summary>The folder in a project's output. It has one subfolder for each runtime identifier, such as <c>linux-x64</c>.</summary>
     public const string Folder = "simgraph-runtime";
 
@@ -37,8 +46,14 @@ internal static class PatchedFiles
     /// </summary>
     public const string Assemblies = "assemblies.txt";
 
+    /// <summary>The folder, beside the patched core library, with the copy of the patcher that rewrites what a run loads.</summary>
+    public const string PatcherFolder = "patcher";
+
     /// <summary>The name of the field of the bridge that is true once code outside all runs has assigned a static field.</summary>
     public static string AssignmentMarkOf(string type, string field) => $"{type.Replace('/', '+')}::{field}";
+
+    /// <summary>The name of the field in which the compiler keeps the value of a property.</summary>
+    public static string FieldOfProperty(string property) => $"<{property}>k__BackingField";
 
     /// <summary>Whether a class only has the compiler's constants and cached delegates, which all processes can share.</summary>
     public static bool IsOfCompiler(string className) =>

@@ -16,6 +16,9 @@ internal static class PatchedRuntime
 
     private const string HookName = $"{PatchedFiles.HookType}, System.Private.CoreLib";
 
+    private const string RunName = "SimGraph.Simulation.Interception.InterceptedRun";
+
+    private static readonly ConditionalWeakTable<AssemblyLoadContext, Type?> RunsOfContexts = [];
     private static readonly Type? Hook = RuntimeMembers.FindType(PatchedFiles.HookType);
 
     // A command has not loaded the package, so it is taken from the output of the user's project.
@@ -42,6 +45,16 @@ internal static class PatchedRuntime
     /// <summary>Why no run may use the patched copy; null if it fits the installed .NET and the output.</summary>
     public static string? Problem { get; } = IsLoaded ? FindProblem() : null;
 
+    /// <summary>
+    /// Why the code of a project with the package would reach the real computer, as after <c>dotnet publish</c>; null without the package.
+    /// A command enters the load context of the user's assembly.
+    /// </summary>
+    public static string? Absence => IsLoaded || RunsOfContexts.GetOrAdd(
+        AssemblyLoadContext.CurrentContextualReflectionContext ?? AssemblyLoadContext.Default,
+        static _ => Type.GetType($"{RunName}, {Package}")) is null ? null
+        : $"the project has the package {Package}, but this process runs on plain .NET, where files and sockets are real. Run the output "
+            + "of `dotnet build`, not of `dotnet publish`, on the kind of system that has built it, and look for the warning SIMGRAPH001";
+
     public static Assembly PackageAssembly => LoadedPackage.Value;
 
     /// <summary>The run that has this thread; null while .NET behaves as usual.</summary>
@@ -60,7 +73,10 @@ internal static class PatchedRuntime
 
     /// <summary>Returns a static method through which the simulator, which does not reference the package, calls it.</summary>
     public static MethodInfo MethodOfPackage(string name) =>
-        RuntimeMembers.Method(PackageAssembly.GetType("SimGraph.Simulation.Interception.InterceptedRun", throwOnError: true)!, name);
+        RuntimeMembers.Method(PackageAssembly.GetType(RunName, throwOnError: true)!, name);
+
+    /// <summary>Counts the start or the end of a run. Rewritten code calls its hooks only while one is in progress.</summary>
+    public static void CountRuns(int change) => Interlocked.Add(ref Runs(null), change);
 
     /// <summary>Gives this thread to a run until the result is disposed; null lets .NET behave as usual.</summary>
     public static Scope Use(IInterception? run)
@@ -99,6 +115,9 @@ internal static class PatchedRuntime
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = PatchedFiles.RunField)]
     private static extern ref nint[]? DetoursOfThread([UnsafeAccessorType(HookName)] object? hook);
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = PatchedFiles.RunsField)]
+    private static extern ref int Runs([UnsafeAccessorType(HookName)] object? hook);
 
     private static string? FindProblem()
     {

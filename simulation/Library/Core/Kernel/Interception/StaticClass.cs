@@ -1,6 +1,7 @@
 using System.Diagnostics.Tracing;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Runtime.Loader;
 
 namespace SimGraph.Simulation.Kernel.Interception;
 
@@ -10,6 +11,7 @@ internal sealed class StaticClass
     private const BindingFlags Declared = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
     private static readonly ConditionalWeakTable<Type, StaticClass?> Known = [];
+    private static readonly ConditionalWeakTable<Type, Type?> BridgesOfTests = [];
     private static readonly HashSet<string> SharedAssemblies = PatchedRuntime.NamesIn("SimGraph.SharedAssemblies");
 
     private readonly Dictionary<string, int> _indexes;
@@ -20,8 +22,16 @@ internal sealed class StaticClass
         (Type, Fields) = (type, fields);
         _indexes = fields.Index().DistinctBy(static one => one.Item.Name)
             .ToDictionary(static one => one.Item.Name, static one => one.Index);
-        _assignmentMarks =
-            [.. fields.Select(field => bridge.GetField(PatchedFiles.AssignmentMarkOf($"{type.FullName}", field.Name), Declared))];
+        ModuleInitializer = type.Module.GetType(PatchedFiles.ModuleInitializerType) is { } first && first != type ? first : null;
+        IsOfUser = CodeOwners.IsOfUser(type.Assembly);
+
+        // An object of another assembly may hold what is real, as a logger holds its file. A number or a text is only a setting.
+        Type? ofTests = BridgesOfTests.GetOrAdd(bridge, static bridge => AssemblyLoadContext.GetLoadContext(bridge.Assembly)?.Assemblies
+            .Select(static one => one.GetType(PatchedFiles.BridgeType))
+            .FirstOrDefault(static one => one?.GetField(PatchedFiles.TestsMark, Declared) is not null));
+        _assignmentMarks = Array.ConvertAll(fields, field =>
+            (IsSetting(field.FieldType) ? ofTests ?? bridge : bridge)
+            .GetField(PatchedFiles.AssignmentMarkOf($"{type.FullName}", field.Name), Declared));
         IsOfThread = [.. fields.Select(static field => field.IsDefined(typeof(ThreadStaticAttribute)))];
         Constructor = type.TypeInitializer?.MethodHandle.GetFunctionPointer() ?? 0;
     }
@@ -31,6 +41,12 @@ internal sealed class StaticClass
     public FieldInfo[] Fields { get; }
 
     public bool[] IsOfThread { get; }
+
+    /// <summary>The class whose static constructor must begin before any other of its assembly, if there is one.</summary>
+    public Type? ModuleInitializer { get; }
+
+    /// <summary>Whether the class is the user's, and not that of a package.</summary>
+    public bool IsOfUser { get; }
 
     /// <summary>The address of its static constructor, or 0. Reflection would call it only once.</summary>
     public nint Constructor { get; }
@@ -60,10 +76,12 @@ internal sealed class StaticClass
     /// <summary>Returns the position in <see cref="Fields"/>, or -1.</summary>
     public int IndexOf(string field) => _indexes.GetValueOrDefault(field, -1);
 
-    /// <summary>Whether a test has assigned a field of its own assembly outside all runs, as in a method that sets it up.</summary>
+    /// <summary>Whether a test has assigned a field outside all runs, as in a method that sets it up.</summary>
     public bool IsSetByTest(int index) => _assignmentMarks[index]?.GetValue(null) is true;
 
     /// <summary>Creates the memory of a field, as an array with one element.</summary>
     public Array CreateCell(int index) =>
         Array.CreateInstance(Fields[index].FieldType is { IsPointer: false, IsFunctionPointer: false } type ? type : typeof(nint), 1);
+
+    private static bool IsSetting(Type type) => type.IsValueType || type == typeof(string);
 }

@@ -24,7 +24,7 @@ internal abstract unsafe class StaticFields
 
     // The threads of a schedule that has ended run concurrently.
     private readonly ConcurrentDictionary<nint, ClassState?> _classes = new(concurrencyLevel: 1, capacity: 7);
-    private Cell?[]? _recent;
+    private StaticCell?[]? _recent;
 
     /// <summary>Whether this thread runs a static constructor for the real process. It then sees the real fields.</summary>
     public static bool IsInSharedInitializer => _sharedInitializers > 0;
@@ -71,7 +71,7 @@ internal abstract unsafe class StaticFields
         }
 
         nint handle = type.Value;
-        ref Cell? recent = ref (_recent ??= new Cell[RecentMask + 1])[(hash ^ (handle >> 3)) & RecentMask];
+        ref StaticCell? recent = ref (_recent ??= new StaticCell[RecentMask + 1])[(hash ^ (handle >> 3)) & RecentMask];
         if (recent is not { } cell || cell.Hash != hash || cell.Class != handle)
         {
             cell = CellOf(type, field, hash, out bool isFinal);
@@ -105,6 +105,14 @@ internal abstract unsafe class StaticFields
         .Where(state => state?.Class.Type.Assembly == assembly).SelectMany(static state => state!.Cells)
         .Select(static cell => cell?.Value?.GetValue(0));
 
+    /// <summary>Returns the user's fields that have changed since their static constructors, in no particular order.</summary>
+    public IEnumerable<FieldInfo> FindChanged() =>
+        from state in _classes.Values
+        where state is { Class.IsOfUser: true }
+        from cell in state.Cells.Index()
+        where cell.Item is { HasChanged: true }
+        select state.Class.Fields[cell.Index];
+
     /// <summary>Whether this object has the fields of a class that could have its own.</summary>
     protected virtual bool Owns(Type type) => true;
 
@@ -117,20 +125,26 @@ internal abstract unsafe class StaticFields
     private Array? Find(FieldInfo field) => IsInSharedInitializer || field is not { IsStatic: true, DeclaringType: { } type } ? null
         : CellOf(type.TypeHandle, field.Name, PatchedFiles.HashOf(field.Name), out _).Value;
 
-    private Cell CellOf(RuntimeTypeHandle type, string field, long hash, out bool isFinal)
+    private StaticCell CellOf(RuntimeTypeHandle type, string field, long hash, out bool isFinal)
     {
         ClassState? state = StateOf(type);
         if (state?.Class.IndexOf(field) is not (>= 0 and int index))
         {
             isFinal = true;
-            return new Cell(type.Value, hash, Value: null);
+            return new StaticCell(type.Value, hash, memory: null);
         }
 
         bool isOfThread = state.Class.IsOfThread[index];
         isFinal = state.Initializer is null && !isOfThread;
-        Cell?[] cells = isOfThread ? state.OfThreads.GetOrAdd(Environment.CurrentManagedThreadId, _ => new Cell[state.Cells.Length])
-            : state.Cells;
-        return cells[index] ??= new Cell(type.Value, hash, state.Class.CreateCell(index));
+        StaticCell?[] cells = !isOfThread ? state.Cells
+            : state.OfThreads.GetOrAdd(Environment.CurrentManagedThreadId, _ => new StaticCell[state.Cells.Length]);
+        if (cells[index] is null)
+        {
+            cells[index] = new StaticCell(type.Value, hash, state.Class.CreateCell(index));
+            (isFinal && state.Class.IsOfUser ? cells[index] : null)?.KeepAsInitial();
+        }
+
+        return cells[index]!;
     }
 
     private ClassState? StateOf(RuntimeTypeHandle type)
@@ -138,7 +152,14 @@ internal abstract unsafe class StaticFields
         if (!_classes.TryGetValue(type.Value, out ClassState? state))
         {
             Type found = Type.GetTypeFromHandle(type)!;
-            _classes[type.Value] = state = StaticClass.Of(found) is { } own && Owns(found) ? new ClassState(own) : null;
+            StaticClass? own = StaticClass.Of(found) is { } known && Owns(found) ? known : null;
+            if (own?.ModuleInitializer is { } first && StateOf(first.TypeHandle) is not null && _classes.ContainsKey(type.Value))
+            {
+                // The module initializer has used the class.
+                return StateOf(type);
+            }
+
+            _classes[type.Value] = state = own is null ? null : new ClassState(own);
             if (state is not null)
             {
                 Construct(state);
@@ -187,18 +208,17 @@ internal abstract unsafe class StaticFields
             }
         }
 
+        Array.ForEach(own.IsOfUser ? state.Cells : [], static cell => cell?.KeepAsInitial());
         state.Initializer = null;
     }
-
-    private sealed record Cell(nint Class, long Hash, Array? Value);
 
     private sealed class ClassState(StaticClass own)
     {
         public StaticClass Class => own;
 
-        public Cell?[] Cells { get; } = new Cell[own.Fields.Length];
+        public StaticCell?[] Cells { get; } = new StaticCell[own.Fields.Length];
 
-        public ConcurrentDictionary<int, Cell?[]> OfThreads => field ??= new(concurrencyLevel: 1, capacity: 3);
+        public ConcurrentDictionary<int, StaticCell?[]> OfThreads => field ??= new(concurrencyLevel: 1, capacity: 3);
 
         /// <summary>The thread that runs the static constructor; null afterwards.</summary>
         public Thread? Initializer { get; set; } = Thread.CurrentThread;

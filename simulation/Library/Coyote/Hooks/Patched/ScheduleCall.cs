@@ -54,6 +54,12 @@ internal readonly struct ScheduleCall : IDisposable
         {
             _isInstalled = true;
             Table?.SetValue(null, Detours.All);
+
+            // The threads of a schedule may outlive it, so its end is not counted.
+            if (IsAvailable)
+            {
+                PatchedRuntime.CountRuns(1);
+            }
         }
     }
 

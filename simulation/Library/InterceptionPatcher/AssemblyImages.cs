@@ -1,0 +1,114 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using SimGraph.InterceptionPatcher.Editing;
+using SimGraph.InterceptionPatcher.Rewriting;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.InterceptionPatcher;
+
+/// <summary>Reads one assembly, and rewrites it if it needs that: for the build, and for a run that loads it.</summary>
+internal static class AssemblyImages
+{
+    // The simulator, the test frameworks and their runners are outside all simulated machines. FSharp.Core is for F# what .NET is for C#.
+    private static readonly string[] Outside =
+    [
+        "SimGraph", "Microsoft.Coyote", "FsCheck", "FSharp.Core", "xunit", "nunit", "NUnit3", "testcentric", "MSTest", "TUnit", "testhost",
+        "coverlet", "Microsoft.Testing", "Microsoft.TestPlatform", "Microsoft.VisualStudio.TestPlatform",
+        "Microsoft.VisualStudio.CodeCoverage",
+    ];
+
+    // This code runs on the frameworks of the project.
+    private static readonly string[] Trusted = $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}".Split(Path.PathSeparator);
+    private static readonly string[] TrustedFolders = [.. Trusted.Select(static file => Path.GetDirectoryName(file)!).Distinct()];
+
+    // They are in shared/NAME/VERSION.
+    private static readonly string[] Frameworks =
+        Array.FindAll(TrustedFolders, static one => Directory.GetParent(one)?.Parent?.Name == "shared");
+
+    public static bool IsOutside(string file) =>
+        Array.Exists(Outside, name => file.StartsWith($"{name}.", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Returns the new image and its symbols, or nothing if the assembly needs no change. A run calls this by name.</summary>
+    /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
+    public static byte[][] RewriteLoaded(string[] folders, byte[] image, byte[] symbols)
+    {
+        using MemoryStream newImage = new(), newSymbols = new();
+        try
+        {
+            var withSymbols = new WriterParameters { SymbolStream = newSymbols, SymbolWriterProvider = new PortablePdbWriterProvider() };
+            Rewrite(folders, image, symbols, isOfTests: false, module => module.Write(newImage, module.HasSymbols ? withSymbols : new()));
+        }
+        catch (BadImageFormatException)
+        {
+            // .NET rejects it too, with its own message.
+            return [];
+        }
+
+        return newImage.Length == 0 ? [] : [newImage.ToArray(), newSymbols.ToArray()];
+    }
+
+    /// <param name="folders">Where the assemblies that it uses are, besides those of .NET.</param>
+    /// <param name="image">The assembly.</param>
+    /// <param name="symbols">Its file of symbols, or nothing.</param>
+    /// <param name="isOfTests">Whether it is the test assembly.</param>
+    /// <param name="write">Receives the result, unless the assembly needs no change.</param>
+    /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
+    public static void Rewrite(string[] folders, byte[] image, byte[] symbols, bool isOfTests, Action<ModuleDefinition> write)
+    {
+        using IAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. TrustedFolders]);
+        using var stream = new MemoryStream(image);
+        using ModuleDefinition module = ModuleDefinition.ReadModule(stream, new ReaderParameters { AssemblyResolver = resolver });
+        Origin origin = isOfTests ? Origin.Tests : OriginOf(module);
+        if (!isOfTests && (IsOutside(FileOf(module)) || module.Assembly.Name.Culture is [_, ..]
+            || !(module.HasModuleReferences || AssemblyRewriter.HasStatePerProcess(module, origin))))
+        {
+            return;
+        }
+
+        try
+        {
+            ReadSymbols(module, symbols);
+
+            // The output of another test project has been rewritten before.
+            if (module.GetType(PatchedFiles.BridgeType) is null)
+            {
+                AssemblyRewriter.Rewrite(module, origin);
+            }
+
+            if (module.Attributes.HasFlag(ModuleAttributes.ILLibrary))
+            {
+                FrameworkFolder.DropPrecompiledCode(module);
+            }
+
+            write(module);
+        }
+        catch (Exception failure) when (failure is AssemblyResolutionException or ResolutionException)
+        {
+            throw new NotSupportedException(failure.Message, failure);
+        }
+    }
+
+    private static string FileOf(ModuleDefinition module) => $"{module.Assembly.Name.Name}.dll";
+
+    // A package may be a newer version of an assembly of the framework.
+    private static Origin OriginOf(ModuleDefinition module) => !module.Assembly.CustomAttributes.Any(IsProductOfDotNet) ? Origin.Program
+        : Array.Exists(Frameworks, folder => File.Exists(Path.Join(folder, FileOf(module)))) ? Origin.Framework : Origin.PackageOfDotNet;
+
+    private static bool IsProductOfDotNet(CustomAttribute attribute) => attribute is
+    { AttributeType.Name: "AssemblyProductAttribute", ConstructorArguments: [{ Value: "Microsoft® .NET" or "Microsoft ASP.NET Core" }] };
+
+    // Only portable symbols can be written on every system. Others are of no use to .NET on Linux and macOS either.
+    private static void ReadSymbols(ModuleDefinition module, byte[] symbols)
+    {
+        if (module.GetDebugHeader().Entries.Any(static entry => entry.Directory.Type == ImageDebugType.EmbeddedPortablePdb))
+        {
+            module.ReadSymbols(
+                new EmbeddedPortablePdbReaderProvider().GetSymbolReader(module, FileOf(module)), throwIfSymbolsAreNotMaching: false);
+        }
+        else if (symbols.AsSpan().StartsWith("BSJB"u8))
+        {
+            module.ReadSymbols(
+                new PortablePdbReaderProvider().GetSymbolReader(module, new MemoryStream(symbols)), throwIfSymbolsAreNotMaching: false);
+        }
+    }
+}

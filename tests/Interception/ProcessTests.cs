@@ -1,0 +1,247 @@
+using System.Diagnostics;
+using System.Net;
+using System.Runtime.Caching;
+using System.Runtime.ExceptionServices;
+using System.Runtime.Loader;
+using System.Text;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+/// <summary>A simulated process has its own identity, exit and registries.</summary>
+public sealed class ProcessTests
+{
+    [Fact]
+    public void A_restart_gives_another_ID_and_a_new_start_time() => Runs.Passing(static async (world, _) =>
+    {
+        List<int> ids = [];
+        Machine server = world.AddMachine("server", new());
+        server.Boot((_, stop) =>
+        {
+            using var self = Process.GetCurrentProcess();
+            Assert.Equal((Environment.ProcessId, DateTime.Now, false), (self.Id, self.StartTime, self.HasExited));
+            Assert.Equal([self.Id], Process.GetProcessesByName(self.ProcessName).Select(static one => one.Id));
+            Assert.All(ids, static id => Assert.Throws<ArgumentException>(() => Process.GetProcessById(id)));
+            Assert.Equal((self.WorkingSet64, true), (self.PeakPagedMemorySize64, File.Exists(self.MainModule?.FileName)));
+            ids.Add(self.Id);
+            return Task.Delay(Timeout.Infinite, stop);
+        });
+        await Task.Delay(1000);
+        server.Crash();
+        server.Restart();
+        await Task.Delay(1000);
+        Assert.Equal(2, ids.Distinct().Count());
+    });
+
+    [Fact]
+    public void Machines_that_boot_together_read_other_times_and_still_interleave()
+    {
+        HashSet<string> orders = [];
+        for (ulong seed = 1; seed <= 20; seed++)
+        {
+            (HashSet<long> ticks, StringBuilder order) = ([], new());
+            Runs.Passing((world, _) => Task.WhenAll("ab".Select(name => world.AddMachine($"{name}", new()).Boot(async (_, _) =>
+            {
+                Assert.True(ticks.Add(DateTime.UtcNow.Ticks));
+                order.Append(name);
+                await Task.Yield();
+                order.Append(name);
+            }).Exited)), seed);
+            orders.Add($"{order}");
+        }
+
+        Assert.Contains(orders, static order => order[0] != order[1]);
+    }
+
+    [Theory]
+    [InlineData("return", "unloading exit", ProcessExitKind.Returned)]
+    [InlineData("exit", "unloading exit", ProcessExitKind.Returned)]
+    [InlineData("exit code", "unloading exit", ProcessExitKind.Failed)]
+    [InlineData("throw", "unhandled", ProcessExitKind.Failed)]
+    [InlineData("throw on a thread", "unhandled", ProcessExitKind.Failed)]
+    [InlineData("fail fast", "", ProcessExitKind.Failed)]
+    [InlineData("kill", "", ProcessExitKind.Crashed)]
+    public void The_end_of_a_process_calls_its_handlers(string end, string calls, ProcessExitKind kind) => Runs.Passing(async (world, _) =>
+    {
+        List<string> called = [];
+        Machine server = world.AddMachine("server", new());
+        server.ExpectsFailure = static _ => true;
+        ProcessExit exit = await server.Boot((_, _) =>
+        {
+            // A handler may block, as one does that flushes a log.
+            void Note(string call) => Task.Delay(10).ContinueWith(_ => called.Add(call), TaskScheduler.Default).Wait();
+            void Removed(object? sender, EventArgs arguments) => Note("removed");
+            AppDomain.CurrentDomain.ProcessExit += (_, _) => Note("exit");
+            AppDomain.CurrentDomain.ProcessExit += Removed;
+            AppDomain.CurrentDomain.ProcessExit -= Removed;
+            AppDomain.CurrentDomain.UnhandledException += (_, _) => Note("unhandled");
+            AssemblyLoadContext.Default.Unloading += _ => Note("unloading");
+            End(end);
+            return Task.CompletedTask;
+        }).Exited;
+
+        Assert.Equal((calls, kind, 0), (string.Join(' ', called), exit.Kind, Environment.ExitCode));
+    });
+
+    [Fact]
+    public void A_process_can_survive_the_exceptions_of_its_threads() => InTwoRuns(static () =>
+    {
+        using var handled = new CountdownEvent(2);
+        ExceptionHandling.SetUnhandledExceptionHandler(_ => handled.Signal() || true);
+        ThreadPool.QueueUserWorkItem(static _ => End("throw"));
+        End("throw on a thread");
+        handled.Wait();
+    });
+
+    [Fact]
+    public void A_process_has_no_terminal() => InTwoRuns(static () =>
+    {
+        Console.SetCursorPosition(3, 4);
+        Assert.Equal((80, 0), (Console.WindowWidth, Console.CursorLeft));
+        Assert.Throws<InvalidOperationException>(static () => Console.KeyAvailable);
+    });
+
+    [Fact]
+    public void A_package_of_DotNet_has_static_fields_for_each_process() =>
+        InTwoRuns(static () => Assert.True(MemoryCache.Default.Add("key", "value", DateTimeOffset.MaxValue)));
+
+    [Fact]
+    public void A_provider_of_encodings_belongs_to_its_process() => InTwoRuns(static () =>
+    {
+        Assert.Throws<ArgumentException>(static () => Encoding.GetEncoding("windows-1252"));
+        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+        Assert.Equal([0x80], Encoding.GetEncoding("windows-1252").GetBytes("€"));
+        Assert.Equal([0x80], Encoding.GetEncoding(1252, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback).GetBytes("€"));
+        Assert.Contains(Encoding.GetEncodings(), static one => one.CodePage == 1252);
+    });
+
+    [Fact]
+    [LinuxOnly("the HttpListener of Windows is a driver")]
+    public void An_HttpListener_starts_again_after_a_crash() => Runs.Passing(static async (world, _) =>
+    {
+        Machine server = world.AddMachine("server", new());
+        server.Boot(static async (_, _) =>
+        {
+            using var listener = new HttpListener { Prefixes = { "http://*:8080/" } };
+            listener.Start();
+            (await listener.GetContextAsync()).Response.Close("hello"u8.ToArray(), willBlock: false);
+            await listener.GetContextAsync();
+        });
+        await Task.Delay(1000);
+        server.Crash();
+        server.Restart();
+        await Task.Delay(1000);
+        using var http = new HttpClient();
+        Assert.Equal("hello", await http.GetStringAsync("http://server:8080/"));
+    });
+
+    [Fact]
+    public void Each_process_has_other_hash_codes_of_strings_but_finds_a_shared_key() => Runs.Passing(static async (world, _) =>
+    {
+        Dictionary<Key, int> shared = new() { [new Key("customer")] = 1 };
+        List<int[]> codes = [];
+        Machine server = world.AddMachine("server", new());
+        await server.Boot((_, _) =>
+        {
+            const string Name = "customer";
+            codes.Add([Name.GetHashCode(), HashCode.Combine(1), StringComparer.OrdinalIgnoreCase.GetHashCode(Name)]);
+            Assert.Equal(Name.GetHashCode(), EqualityComparer<string>.Default.GetHashCode(Name));
+            Assert.Equal((7, 1), (((object)7).GetHashCode(), shared[new Key(Name)]));
+            return Task.CompletedTask;
+        }).Exited;
+        await server.Restart().Exited;
+
+        Assert.Empty(codes[0].Intersect(codes[1]));
+    });
+
+    [Fact]
+    public void A_weak_reference_keeps_a_target_that_is_set_later() => Runs.Passing(static _ =>
+    {
+        var weak = new WeakReference<object>(string.Empty);
+        Task.Run(() => weak.SetTarget(new object())).Wait();
+        using (PatchedRuntime.Use(null))
+        {
+            GC.Collect();
+        }
+
+        Assert.True(weak.TryGetTarget(out object? _));
+        return Task.CompletedTask;
+    });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Some_runs_collect_a_timer_that_nothing_refers_to(bool isKept)
+    {
+        IEnumerable<bool> isComplete = Enumerable.Range(1, 20).Select(seed =>
+        {
+            int beats = 0;
+            Runs.Passing(async (world, harness) =>
+            {
+                world.AddMachine("server", new()).Boot(async (platform, stop) =>
+                {
+                    using Timer? kept = isKept ? new Timer(_ => beats++, null, 0, 100) : null;
+                    if (!isKept)
+                    {
+                        _ = new Timer(_ => beats++, null, 0, 100);
+                    }
+
+                    await Task.Delay(Timeout.Infinite, stop);
+                });
+                await Task.Delay(3050);
+            }, (ulong)seed);
+            return beats == 31;
+        });
+
+        Assert.Equal(isKept ? [true] : [false, true], isComplete.Distinct().Order());
+    }
+
+    private static void InTwoRuns(Action program) => Array.ForEach([1UL, 2UL], seed => Runs.Passing(async (world, _) =>
+    {
+        var done = new TaskCompletionSource();
+        world.AddMachine("server", new()).Boot((_, stop) =>
+        {
+            program();
+            done.SetResult();
+            return Task.Delay(Timeout.Infinite, stop);
+        });
+        await done.Task;
+    }, seed));
+
+    private static void End(string how)
+    {
+        switch (how)
+        {
+            case "exit":
+                Environment.Exit(0);
+                break;
+            case "exit code":
+                Environment.ExitCode = Environment.ExitCode + 3;
+                break;
+            case "throw":
+                throw new IOException();
+            case "throw on a thread":
+                var thread = new Thread(static () => End("throw"));
+                thread.Start();
+                thread.Join();
+                break;
+            case "fail fast":
+                Environment.FailFast(how);
+                break;
+            case "kill":
+                Process.GetCurrentProcess().Kill();
+                break;
+        }
+    }
+
+    private sealed class Key(string name)
+    {
+        private readonly int _hash = name.GetHashCode();
+
+        public override bool Equals(object? obj) => obj is Key other && other._hash == _hash;
+
+        public override int GetHashCode() => _hash;
+    }
+}
