@@ -46,8 +46,8 @@ public sealed class TestTiersTests
 
     private static async Task<string[]> ListStopTestsAsync(string? setting, params string[] filter)
     {
-        string[] command = ["test", "--project", "properties/Stops", "-c", BuiltPrograms.Configuration, "--no-build", "--list-tests"];
-        (_, string output, _) = await DotnetAsync(".", setting, [.. command, .. filter]);
+        string[] command = ["test", "--project", "properties/Stops", "-c", BuiltPrograms.Configuration, "--no-build"];
+        (_, string output, _) = await DotnetAsync(".", setting, [.. command, "--list-tests", "text", .. filter]);
         return [.. output.Split('\n').Where(static line => line.Contains(" SimGraph.Tests.Stops.", StringComparison.Ordinal))];
     }
 
