@@ -16,7 +16,7 @@ public sealed class LoadingTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
 
-    public static TheoryData<string> Ways => ["path", "file", "bytes"];
+    public static TheoryData<string> Ways => ["path", "file", "bytes", "copy", "damaged symbols"];
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -37,17 +37,18 @@ public sealed class LoadingTests : IDisposable
     public void Each_run_has_its_own_static_fields_of_a_plugin(string way) => Array.ForEach([1UL, 2UL], seed => Runs.Passing(_ =>
     {
         Assembly plugin = Load(way);
-        Assert.Equal((6, way == "bytes" ? "" : Plugin), (Call(plugin, "Next"), plugin.Location));
+        Assert.Equal((6, way is "path" or "file"), (Call(plugin, "Next"), plugin.Location == Plugin));
         return Task.CompletedTask;
     }, seed));
 
     [Fact]
-    public void A_plugin_that_was_loaded_outside_the_run_is_refused()
+    [LinuxOnly("the plugin calls libc")]
+    public void A_plugin_that_a_setup_has_loaded_is_rewritten_too()
     {
-        var context = new AssemblyLoadContext(name: null);
-        context.LoadFromAssemblyPath(Plugin);
+        Assembly plugin = Load("path");
 
-        Assert.Contains("already loaded outside a run", Runs.Failing(_ => Task.FromResult(context.LoadFromAssemblyPath(Plugin))).Message);
+        Assert.Equal((6, Plugin), (Call(plugin, "Next"), plugin.Location));
+        Assert.Equal("nondeterminism.escape", Runs.Failing(_ => Task.FromResult(Call(plugin, "Remove", Path.Join(_folder, "a")))).Name);
     }
 
     [Fact]
@@ -75,7 +76,9 @@ public sealed class LoadingTests : IDisposable
     {
         "path" => new AssemblyLoadContext(name: null).LoadFromAssemblyPath(Plugin),
         "file" => Assembly.LoadFile(Plugin),
-        _ => Assembly.Load(File.ReadAllBytes(Plugin)),
+        "bytes" => Assembly.Load(File.ReadAllBytes(Plugin)),
+        "copy" => new AssemblyLoadContext(name: null).LoadFromAssemblyPath(new FileInfo(Plugin).CopyTo("copy.dll").FullName),
+        _ => Assembly.Load(File.ReadAllBytes(Plugin), File.ReadAllBytes(Path.ChangeExtension(Plugin, "pdb"))[..100]),
     };
 
     private static object? Call(Assembly plugin, string method, params object[] arguments) =>

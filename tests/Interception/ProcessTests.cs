@@ -25,6 +25,7 @@ public sealed class ProcessTests
             Assert.Equal([self.Id], Process.GetProcessesByName(self.ProcessName).Select(static one => one.Id));
             Assert.All(ids, static id => Assert.Throws<ArgumentException>(() => Process.GetProcessById(id)));
             Assert.Equal((self.WorkingSet64, true), (self.PeakPagedMemorySize64, File.Exists(self.MainModule?.FileName)));
+            Assert.False(self.WaitForExit(0));
             ids.Add(self.Id);
             return Task.Delay(Timeout.Infinite, stop);
         });
@@ -138,22 +139,23 @@ public sealed class ProcessTests
     });
 
     [Fact]
-    public void Each_process_has_other_hash_codes_of_strings_but_finds_a_shared_key() => Runs.Passing(static async (world, _) =>
+    public void A_second_exit_waits_for_the_handlers_of_the_first() => Runs.Passing(static async (world, _) =>
     {
-        Dictionary<Key, int> shared = new() { [new Key("customer")] = 1 };
-        List<int[]> codes = [];
-        Machine server = world.AddMachine("server", new());
-        await server.Boot((_, _) =>
+        bool isFlushed = false;
+        await world.AddMachine("server", new()).Boot((_, _) =>
         {
-            const string Name = "customer";
-            codes.Add([Name.GetHashCode(), HashCode.Combine(1), StringComparer.OrdinalIgnoreCase.GetHashCode(Name)]);
-            Assert.Equal(Name.GetHashCode(), EqualityComparer<string>.Default.GetHashCode(Name));
-            Assert.Equal((7, 1), (((object)7).GetHashCode(), shared[new Key(Name)]));
-            return Task.CompletedTask;
+            var exiting = new TaskCompletionSource();
+            AppDomain.CurrentDomain.ProcessExit += (_, _) =>
+            {
+                exiting.SetResult();
+                Thread.Sleep(10);
+                isFlushed = true;
+            };
+            new Thread(static () => End("exit")).Start();
+            return exiting.Task.ContinueWith(static _ => { }, TaskScheduler.Default);
         }).Exited;
-        await server.Restart().Exited;
 
-        Assert.Empty(codes[0].Intersect(codes[1]));
+        Assert.True(isFlushed);
     });
 
     [Fact]
@@ -234,14 +236,5 @@ public sealed class ProcessTests
                 Process.GetCurrentProcess().Kill();
                 break;
         }
-    }
-
-    private sealed class Key(string name)
-    {
-        private readonly int _hash = name.GetHashCode();
-
-        public override bool Equals(object? obj) => obj is Key other && other._hash == _hash;
-
-        public override int GetHashCode() => _hash;
     }
 }

@@ -167,7 +167,12 @@ internal sealed class InterceptedRun : IInterception
     {
         // Its static constructors draw GUIDs, which would shift the later ones of that step in the first run only.
         System.ComponentModel.TypeDescriptor.GetProperties(typeof(Version));
-        return PatchedRuntime.DetoursIn(typeof(InterceptedRun).Assembly, PatchedFiles.RunField)!;
+        nint[] detours = PatchedRuntime.DetoursIn(typeof(InterceptedRun).Assembly, PatchedFiles.RunField)!;
+
+        // The static constructor of these detours must not need one of them.
+        RuntimeHelpers.RunClassConstructor(typeof(LoadDetours).TypeHandle);
+        RuntimeMembers.Field(RuntimeMembers.Type(PatchedFiles.AlwaysType), PatchedFiles.RunField).SetValue(null, detours);
+        return detours;
     }
 
     private (SafeHandle Handle, object Value)? EntryOf(nint number) =>

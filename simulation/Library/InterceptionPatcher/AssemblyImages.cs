@@ -30,62 +30,76 @@ internal static class AssemblyImages
 
     /// <summary>Returns the new image and its symbols, or nothing if the assembly needs no change. A run calls this by name.</summary>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
-    public static byte[][] RewriteLoaded(string[] folders, byte[] image, byte[] symbols)
+    public static byte[][] RewriteLoaded(string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols)
     {
-        using MemoryStream newImage = new(), newSymbols = new();
-        try
+        byte[][] parts = [];
+        Rewrite(folders, locate, image, symbols, isOfTests: false, module =>
         {
-            var withSymbols = new WriterParameters { SymbolStream = newSymbols, SymbolWriterProvider = new PortablePdbWriterProvider() };
-            Rewrite(folders, image, symbols, isOfTests: false, module => module.Write(newImage, module.HasSymbols ? withSymbols : new()));
-        }
-        catch (BadImageFormatException)
-        {
-            // .NET rejects it too, with its own message.
-            return [];
-        }
-
-        return newImage.Length == 0 ? [] : [newImage.ToArray(), newSymbols.ToArray()];
+            using MemoryStream newImage = new(), newSymbols = new();
+            module.Write(newImage, !module.HasSymbols ? new()
+                : new WriterParameters { SymbolStream = newSymbols, SymbolWriterProvider = new PortablePdbWriterProvider() });
+            parts = [newImage.ToArray(), newSymbols.ToArray()];
+        });
+        return parts;
     }
 
     /// <param name="folders">Where the assemblies that it uses are, besides those of .NET.</param>
+    /// <param name="locate">Returns the file of one that is not there, or null.</param>
     /// <param name="image">The assembly.</param>
     /// <param name="symbols">Its file of symbols, or nothing.</param>
     /// <param name="isOfTests">Whether it is the test assembly.</param>
     /// <param name="write">Receives the result, unless the assembly needs no change.</param>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
-    public static void Rewrite(string[] folders, byte[] image, byte[] symbols, bool isOfTests, Action<ModuleDefinition> write)
+    public static void Rewrite(
+        string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfTests, Action<ModuleDefinition> write)
     {
-        using IAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. TrustedFolders]);
+        using BaseAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. TrustedFolders]);
+        resolver.ResolveFailure += (_, name) => locate(name.FullName) is [_, ..] file
+            ? AssemblyDefinition.ReadAssembly(file, new ReaderParameters { AssemblyResolver = resolver, InMemory = true }) : null;
         using var stream = new MemoryStream(image);
-        using ModuleDefinition module = ModuleDefinition.ReadModule(stream, new ReaderParameters { AssemblyResolver = resolver });
+        ModuleDefinition? module = null;
+        try
+        {
+            module = ModuleDefinition.ReadModule(stream, new ReaderParameters { AssemblyResolver = resolver });
+            if (Change(module, symbols, isOfTests))
+            {
+                write(module);
+            }
+        }
+        catch (BadImageFormatException) when (module is null)
+        {
+            // .NET rejects it too, with its own message.
+        }
+        catch (Exception failure) when (failure is not (OutOfMemoryException or UnauthorizedAccessException))
+        {
+            // .NET ignores damaged symbols.
+            symbols = symbols is [] ? throw new NotSupportedException(failure.Message, failure) : [];
+            Rewrite(folders, locate, image, symbols, isOfTests, write);
+        }
+    }
+
+    // The build must also keep an assembly that has been rewritten for another test project.
+    private static bool Change(ModuleDefinition module, byte[] symbols, bool isOfTests)
+    {
         Origin origin = isOfTests ? Origin.Tests : OriginOf(module);
         if (!isOfTests && (IsOutside(FileOf(module)) || module.Assembly.Name.Culture is [_, ..]
             || !(module.HasModuleReferences || AssemblyRewriter.HasStatePerProcess(module, origin))))
         {
-            return;
+            return false;
         }
 
-        try
+        ReadSymbols(module, symbols);
+        if (module.GetType(PatchedFiles.BridgeType) is null)
         {
-            ReadSymbols(module, symbols);
-
-            // The output of another test project has been rewritten before.
-            if (module.GetType(PatchedFiles.BridgeType) is null)
-            {
-                AssemblyRewriter.Rewrite(module, origin);
-            }
-
-            if (module.Attributes.HasFlag(ModuleAttributes.ILLibrary))
-            {
-                FrameworkFolder.DropPrecompiledCode(module);
-            }
-
-            write(module);
+            AssemblyRewriter.Rewrite(module, origin);
         }
-        catch (Exception failure) when (failure is AssemblyResolutionException or ResolutionException)
+
+        if (module.Attributes.HasFlag(ModuleAttributes.ILLibrary))
         {
-            throw new NotSupportedException(failure.Message, failure);
+            FrameworkFolder.DropPrecompiledCode(module);
         }
+
+        return true;
     }
 
     private static string FileOf(ModuleDefinition module) => $"{module.Assembly.Name.Name}.dll";

@@ -30,11 +30,13 @@ internal sealed record Detour(MethodDefinition Method, int Index, CustomAttribut
     public TypeReference? Result => HasResult ? ((ByReferenceType)Method.Parameters[^1].ParameterType).ElementType
         : Replaces && Method.ReturnType.MetadataType != MetadataType.Void ? Method.ReturnType : null;
 
+    public bool IsAlways => Attribute.Properties.Any(static one => one is { Name: nameof(IsAlways), Argument.Value: true });
+
     private string[] Target => ((string)Attribute.ConstructorArguments[0].Value).Split(", ");
 
     private string? Where => Attribute.Properties.Select(static one => one.Argument.Value).OfType<string>().FirstOrDefault();
 
-    private bool IsExact => Attribute.Properties.Any(static one => one.Argument.Value is true);
+    private bool IsExact => Attribute.Properties.Any(static one => one is { Name: nameof(IsExact), Argument.Value: true });
 
     /// <summary>Returns the detours of an assembly, in the order of their table.</summary>
     public static Detour[] In(ModuleDefinition module) =>
@@ -66,7 +68,7 @@ internal sealed record Detour(MethodDefinition Method, int Index, CustomAttribut
         && Inputs.Zip(ParametersOf(target)).All(static pair => Fits(pair.First.ParameterType, pair.Second.Type));
 
     public override string ToString() =>
-        $"{Index} {Attribute.AttributeType.Name} {File} {Type} {Name} {Where} {IsExact} {Method.FullName} {HasResult}";
+        $"{Index} {Attribute.AttributeType.Name} {File} {Type} {Name} {Where} {IsExact} {IsAlways} {Method.FullName} {HasResult}";
 
     private static bool IsDetour(CustomAttribute attribute) => attribute.AttributeType.Name is "DetourAttribute" or "ReplacesAttribute";
 

@@ -5,6 +5,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.InterceptionPatcher.Editing;
+using SimGraph.InterceptionPatcher.Rewriting;
 using SimGraph.Simulation.Kernel.Interception;
 using static Mono.Cecil.Cil.Instruction;
 
@@ -24,7 +25,8 @@ internal sealed class DetourStubs(string table, Detour[] detours)
     public List<string> Insert(Dictionary<string, ModuleDefinition> modules)
     {
         ModuleDefinition core = modules[Detour.CoreFile];
-        FieldDefinition field = AddTable(core);
+        FieldDefinition ofThread = AddTable(core);
+        FieldDefinition? ofProcess = null;
         List<string> missing = [];
         foreach (Detour detour in detours)
         {
@@ -34,6 +36,7 @@ internal sealed class DetourStubs(string table, Detour[] detours)
                 missing.Add($"{detour.Type}.{detour.Name}");
             }
 
+            FieldDefinition field = detour.IsAlways ? ofProcess ??= AddTableOfProcess(core) : ofThread;
             foreach (MethodDefinition target in targets)
             {
                 CodeInsertion.InsertFirst(target, first => CodeOf(target, detour, target.Module.ImportReference(field), first));
@@ -74,6 +77,27 @@ internal sealed class DetourStubs(string table, Detour[] detours)
         code.AddRange(boxesResult ? [Create(OpCodes.Unbox_Any, target.ReturnType)] : []);
         code.AddRange(detour.Decides || detour.Replaces ? [Create(OpCodes.Ret)] : []);
         return code;
+    }
+
+    // static SimulationHookOfProcess() { if (Type.GetType(RunType) is { } run) RuntimeHelpers.RunClassConstructor(run.TypeHandle); }
+    private FieldDefinition AddTableOfProcess(ModuleDefinition core)
+    {
+        string[] name = PatchedFiles.AlwaysType.Split('.');
+        var owner = new TypeDefinition(name[0], name[1], TypeAttributes.Abstract | TypeAttributes.Sealed, core.TypeSystem.Object)
+        {
+            Fields = { new(table, FieldAttributes.Assembly | FieldAttributes.Static, new ArrayType(core.TypeSystem.IntPtr)) },
+        };
+        core.Types.Add(owner);
+        MethodDefinition start = HookBridge.AddMethod(owner, ".cctor", core.TypeSystem.Void);
+        start.IsSpecialName = start.IsRuntimeSpecialName = true;
+        Instruction missing = Create(OpCodes.Pop);
+        HookBridge.Append(
+            start, Create(OpCodes.Ldstr, $"{PatchedFiles.RunType}, SimGraph.Interception"),
+            Create(OpCodes.Call, core.Find("System.Type", "GetType", "String")), Create(OpCodes.Dup), Create(OpCodes.Brfalse_S, missing),
+            Create(OpCodes.Callvirt, core.Find("System.Type", "get_TypeHandle")),
+            Create(OpCodes.Call, core.Find("System.Runtime.CompilerServices.RuntimeHelpers", "RunClassConstructor", "RuntimeTypeHandle")));
+        HookBridge.Append(start, missing);
+        return owner.Fields[0];
     }
 
     private FieldDefinition AddTable(ModuleDefinition core)

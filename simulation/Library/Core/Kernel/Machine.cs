@@ -15,7 +15,6 @@ public sealed class Machine
     private readonly Dictionary<string, ulong> _taskInstances = new(StringComparer.Ordinal);
     private readonly List<ReadyItem> _held = [];
     private ulong[] _ordinals = new ulong[16];
-    private Func<IPlatform, CancellationToken, Task>? _program;
     private long _pausedTicks;
     private long _pausedSince;
 
@@ -75,6 +74,9 @@ public sealed class Machine
 
     internal MachineOptions Options { get; }
 
+    /// <summary>The program of its last boot.</summary>
+    internal Func<IPlatform, CancellationToken, Task>? Program { get; private set; }
+
     internal int Boots { get; private set; }
 
     internal bool ChangesAreAwaited => Options.ChangesAreAwaited;
@@ -112,7 +114,7 @@ public sealed class Machine
             throw new InvalidOperationException($"machine {Name} is on already");
         }
 
-        _program = program;
+        Program = program;
         var process = new Incarnation(this, ++Boots, _taskInstances);
         Process = process;
         if (!World.Options.HostsPrograms && this != World.Harness)
@@ -134,7 +136,7 @@ public sealed class Machine
     }
 
     /// <summary>Boots again with the program of the last boot.</summary>
-    public Incarnation Restart() => Boot(_program ?? throw new InvalidOperationException($"machine {Name} has never been booted"));
+    public Incarnation Restart() => Boot(Program ?? throw new InvalidOperationException($"machine {Name} has never been booted"));
 
     /// <summary>
     /// Requests a stop and waits until the program has returned; the ledger must then be empty. Completes immediately if the machine is

@@ -43,7 +43,7 @@ internal sealed class CapturedValues(RewrittenCopies copies)
 
             // The hashes that such a collection has stored would be wrong for the copies.
             IEnumerable and not IList when type.Assembly == value.GetType().Assembly => throw Refusal(name, value),
-            _ => CopyFields(value, type, name),
+            _ => Share(CopyFields(value, type, name), name),
         };
     }
 

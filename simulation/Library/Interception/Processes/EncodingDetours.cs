@@ -13,8 +13,9 @@ internal static class EncodingDetours
     [Detour(ProviderType, "AddProvider")]
     private static bool Add(EncodingProvider? provider)
     {
-        Own.AddRange(provider is null ? [] : [provider]);
-        return provider is not null;
+        bool isOwn = provider is not null && !StaticFields.IsInSharedInitializer;
+        Own.AddRange(isOwn ? [provider!] : []);
+        return isOwn;
     }
 
     [Detour(ProviderType, Find, IsExact = true)]

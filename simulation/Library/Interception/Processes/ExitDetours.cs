@@ -92,6 +92,7 @@ internal static class ExitDetours
     private sealed class Handlers : IProcessHandlers
     {
         private int _code;
+        private Thread? _exiting;
 
         public ref int Code => ref _code;
 
@@ -121,12 +122,19 @@ internal static class ExitDetours
 
         public Exception? RaiseExit() => RaiseExit(call: null);
 
-        public Exception? RaiseExit(string? call) => FailureOf(() =>
+        // As in .NET, the first exit counts, and the handlers have the time that they need.
+        public Exception? RaiseExit(string? call)
         {
-            (EventHandler? all, Exit) = (Exit, null);
-            RaiseUnloading(context: null);
-            all?.Invoke(AppDomain.CurrentDomain, EventArgs.Empty);
-        }) ?? (Code == 0 ? null : Describe(call ?? $"the exit code {Code}"));
+            _exiting = _exiting is null || _exiting == Thread.CurrentThread ? Thread.CurrentThread : throw Run.Waits.WaitForever();
+            Exception? failure = FailureOf(() =>
+            {
+                (EventHandler? all, Exit) = (Exit, null);
+                RaiseUnloading(context: null);
+                all?.Invoke(AppDomain.CurrentDomain, EventArgs.Empty);
+            });
+            _exiting = null;
+            return failure ?? (Code == 0 ? null : Describe(call ?? $"the exit code {Code}"));
+        }
 
         public void RaiseUnloading(AssemblyLoadContext? context)
         {

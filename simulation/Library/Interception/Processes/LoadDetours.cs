@@ -1,7 +1,10 @@
-// The build rewrites only the assemblies of the output. One that a run loads by its path, or that it has just compiled, would call native
+// The build rewrites only the assemblies of the output. One that is loaded by its path, or that has just been compiled, would call native
 // functions and use static fields without asking the run. So a copy of the patcher rewrites it in memory.
+//
+// These detours serve all threads: a setup may load a plugin for its runs, and the simulator's reflection may load what a plugin needs.
 
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
@@ -10,14 +13,13 @@ using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
 
-/// <summary>Rewrites the assemblies that a run loads from a file or from memory.</summary>
+/// <summary>Rewrites the assemblies that the tests load from a file or from memory.</summary>
 internal static class LoadDetours
 {
     private const string Context = "System.Runtime.Loader.AssemblyLoadContext";
-    private const string Patcher = "SimGraph.InterceptionPatcher";
 
-    private static readonly Lazy<Func<string[], byte[], byte[], byte[][]>> Rewriter = new(LoadRewriter);
-    private static readonly ConditionalWeakTable<Assembly, string> Locations = [];
+    // A plugin finds its other files by its location, which .NET does not know for an image in memory.
+    private static readonly Lazy<ConditionalWeakTable<Assembly, string>> Locations = new(OverrideLocations);
 
     // The assemblies of .NET and of the output are not in this table.
     private static readonly ConcurrentDictionary<string, Plugin> Plugins = new(StringComparer.Ordinal);
@@ -25,92 +27,101 @@ internal static class LoadDetours
     private static readonly HashSet<string> OfOutput =
         [.. PatchedRuntime.Assemblies.Select(static one => Path.GetFullPath(one.File, PatchedRuntime.OutputFolder))];
 
-    private static InterceptedRun Run => InterceptedRun.Current;
+    [ThreadStatic]
+    private static byte[]? _rewritten;
 
-    [Detour(Context, "LoadFromAssemblyPath")]
-    private static bool LoadFromPath(AssemblyLoadContext context, string? path, out Assembly? result) =>
-        (result = Load(path, _ => context)) is not null;
+    [Detour(Context, "LoadFromAssemblyPath", IsAlways = true)]
+    private static bool LoadFromPath(AssemblyLoadContext context, string? path, out Assembly? result)
+    {
+        result = null;
+        if (path is null || !Path.IsPathFullyQualified(path) || IsKnown(path = Path.GetFullPath(path)) || !IsForTests(path)
+            || Read(context, path) is not [var image, var symbols])
+        {
+            return false;
+        }
 
-    // .NET has a load context for each such file, whose assembly it may have loaded outside all runs.
-    [Detour("System.Reflection.Assembly", "LoadFile")]
-    private static bool LoadFile(string? path, out Assembly? result) => (result = Load(path, static file => file.Context)) is not null;
+        using var stream = new MemoryStream(_rewritten = image, 0, image.Length, writable: false, publiclyVisible: true);
+        Assembly loaded = result = InterceptedRun.Really(() => context.LoadFromStream(stream, new MemoryStream(symbols)));
+        if (loaded.GetType(PatchedFiles.BridgeType) is null)
+        {
+            RefuseInRun($"loads {path}, which the runner of the tests has already loaded without rewriting");
+        }
+        else if (loaded.Location is "")
+        {
+            Locations.Value.AddOrUpdate(loaded, path);
+        }
 
-    [Detour(Context, "LoadFromNativeImagePath")]
+        return true;
+    }
+
+    [Detour(Context, "LoadFromNativeImagePath", IsAlways = true)]
     private static bool LoadNativeImage(AssemblyLoadContext context, string? image, string? path, out Assembly? result) =>
         LoadFromPath(context, path, out result);
 
-    [Detour(Context, "InternalLoad")]
+    [Detour(Context, "InternalLoad", IsAlways = true)]
     private static void LoadFromMemory(AssemblyLoadContext context, ref ReadOnlySpan<byte> image, ref ReadOnlySpan<byte> symbols)
     {
-        (byte[] code, byte[] lines) = (image.ToArray(), symbols.ToArray());
-        if (OrRefuse("from memory", () => Rewriter.Value([PatchedRuntime.OutputFolder], code, lines)) is [var newImage, var newSymbols])
+        // A file that has just been rewritten passes here too.
+        if (image != _rewritten && IsForTests(path: null)
+            && Rewrite(context, path: null, image.ToArray(), symbols.ToArray()) is [var newImage, var newSymbols])
         {
             image = newImage;
             symbols = newSymbols;
         }
     }
 
-    [Detour("System.Reflection.RuntimeAssembly", "get_Location")]
-    private static bool GetLocation(object assembly, out string? result) => Locations.TryGetValue((Assembly)assembly, out result);
-
-    // Returns null if .NET may load the file as it is, or reports the problem of its path.
-    private static Assembly? Load(string? path, Func<Plugin, AssemblyLoadContext> contextOf)
+    private static ConditionalWeakTable<Assembly, string> OverrideLocations()
     {
-        if (path is null || !Path.IsPathFullyQualified(path) || OfOutput.Contains(path = Path.GetFullPath(path))
-            || path.StartsWith(Path.Join(DotNetCode.Root, "shared"), StringComparison.Ordinal))
-        {
-            return null;
-        }
-
-        Assembly? loaded = OrRefuse(path, () => File.Exists(path) && Plugins.AddOrUpdate(
-            path, Read, static (path, known) => known.Time == File.GetLastWriteTimeUtc(path) ? known : Read(path)) is
-        { Parts: [var image, var symbols] } plugin
-            ? contextOf(plugin).LoadFromStream(new MemoryStream(image), new MemoryStream(symbols)) : null);
-        if (loaded is not null)
-        {
-            Locations.AddOrUpdate(loaded, loaded.GetType(PatchedFiles.BridgeType) is not null ? path : throw Run.Refuse(
-                $"loads {path}, which this process has already loaded outside a run, and so without rewriting",
-                "load it only in runs, or reference its project from the test project"));
-        }
-
-        return loaded;
+        ConditionalWeakTable<Assembly, string> paths = [];
+        AssemblyLoadContext.SetAssemblyLocationOverride((assembly, real) => paths.TryGetValue(assembly, out string? path) ? path : real);
+        return paths;
     }
 
-    private static Plugin Read(string path)
+    // The copy of the patcher is beside the core library.
+    private static bool IsKnown(string path) => OfOutput.Contains(path) || Array.Exists(
+        [Path.Join(DotNetCode.Root, "shared"), Path.Join(PatchedRuntime.OutputFolder, PatchedFiles.Folder)],
+        folder => path.StartsWith(folder, StringComparison.Ordinal));
+
+    // The runner of the tests loads its own extensions on its own threads. .NET may look beside a plugin on any thread.
+    private static bool IsForTests(string? path) => PatchedRuntime.Current is not null
+        || Plugins.Keys.Any(known => Path.GetDirectoryName(known) == Path.GetDirectoryName(path))
+        || new StackTrace().GetFrames().Select(static frame => frame.GetMethod()?.DeclaringType?.Assembly).OfType<Assembly>().Distinct()
+            .Any(static one => one == typeof(World).Assembly
+                || (!DotNetCode.Includes(one) && one.GetType(PatchedFiles.BridgeType) is not null));
+
+    // Only the first run loads what a plugin needs, so a real file is read without a step of the run. Others are on its disk.
+    private static byte[][] Read(AssemblyLoadContext context, string path)
     {
-        string symbols = Path.ChangeExtension(path, "pdb");
-        string[] folders = [Path.GetDirectoryName(path)!, PatchedRuntime.OutputFolder];
-        byte[][] parts = Rewriter.Value(folders, File.ReadAllBytes(path), File.Exists(symbols) ? File.ReadAllBytes(symbols) : []);
-        return new(path, File.GetLastWriteTimeUtc(path), parts);
+        DateTime? time = InterceptedRun.Really(() => File.Exists(path) ? File.GetLastWriteTimeUtc(path) : (DateTime?)null);
+        if (Plugins.GetValueOrDefault(path) is { } known && known.Time == time)
+        {
+            return known.Parts;
+        }
+
+        byte[][] ReadParts() => Array.ConvertAll(
+            [path, Path.ChangeExtension(path, "pdb")], static file => File.Exists(file) ? File.ReadAllBytes(file) : []);
+        byte[][] original = time is null ? ReadParts() : InterceptedRun.Really(ReadParts);
+        byte[][]? parts = original[0] is [] ? [] : Rewrite(context, path, original[0], original[1]);
+        return (time is null || parts is null ? parts : (Plugins[path] = new(time.Value, parts)).Parts) ?? [];
     }
 
-    private static T OrRefuse<T>(string source, Func<T> load)
+    // Returns null if the assembly cannot be rewritten, and an ordinary test loads it.
+    private static byte[][]? Rewrite(AssemblyLoadContext context, string? path, byte[] image, byte[] symbols)
     {
         try
         {
-            return InterceptedRun.Really(load);
+            return InterceptedRun.Really(() => LateRewriter.Rewrite(context, path, image, symbols));
         }
         catch (NotSupportedException failure)
         {
-            throw Run.Refuse($"loads an assembly ({source}) that cannot be rewritten: {failure.Message}");
+            RefuseInRun($"loads {path ?? "an assembly"}, which cannot be rewritten: {failure.Message}");
+            return null;
         }
     }
 
-    // The project may have another version of Mono.Cecil.
-    private static Func<string[], byte[], byte[], byte[][]> LoadRewriter()
-    {
-        string folder = Path.Join(Path.GetDirectoryName(typeof(object).Assembly.Location), PatchedFiles.PatcherFolder);
-        var context = new AssemblyLoadContext(Patcher);
-        Assembly[] all = Array.ConvertAll(Directory.GetFiles(folder), context.LoadFromAssemblyPath);
-        Type images = all.Single(static one => one.GetName().Name == Patcher).GetType($"{Patcher}.AssemblyImages", throwOnError: true)!;
-        return RuntimeMembers.Method(images, "RewriteLoaded").CreateDelegate<Func<string[], byte[], byte[], byte[][]>>();
-    }
+    private static void RefuseInRun(string action) => _ = PatchedRuntime.Current is InterceptedRun run
+        ? run.Refuse(action, "reference its project from the test project") : null;
 
     /// <summary>A file, with its rewritten code and symbols; without them if it needs no change.</summary>
-    private sealed record Plugin(string Path, DateTime Time, byte[][] Parts)
-    {
-        private readonly Lazy<AssemblyLoadContext> _context = new(() => new(Path));
-
-        public AssemblyLoadContext Context => _context.Value;
-    }
+    private sealed record Plugin(DateTime Time, byte[][] Parts);
 }

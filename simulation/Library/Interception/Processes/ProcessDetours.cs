@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Reflection;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
@@ -25,10 +26,21 @@ internal static class ProcessDetours
     [Replaces(ProcessType, "get_StartTime")]
     private static DateTime GetStartTime(Process process) => Require(process).Start.UtcDateTime.ToLocalTime();
 
-    // The real name depends on the runner of the tests.
+    // The real name depends on the runner of the tests. Two starts of one program have the same name.
     [Replaces(ProcessType, "get_ProcessName")]
-    private static string GetName(Process process) => Require(process).Process is var named && named == Run.Process.Incarnation
-        ? $"{Assembly.GetEntryAssembly()?.GetName().Name}" : named.Machine.Name;
+    private static string GetName(Process process) => Require(process).Process.Machine is var machine
+        && machine.Program?.Method == Run.Process.Machine.Program?.Method ? $"{Assembly.GetEntryAssembly()?.GetName().Name}" : machine.Name;
+
+    [Replaces(ProcessType, "ToString")]
+    private static string Describe(Process process) => $"{typeof(Process)} ({(process.HasExited ? "ended" : process.ProcessName)})";
+
+    [Replaces(ProcessType, "WaitForExitCore")]
+    private static bool WaitForExit(Process process, int milliseconds)
+    {
+        Incarnation? awaited = Find(process)?.Process;
+        bool HasEnded() => awaited is not { IsAlive: true };
+        return Run.Waits.Wait("the end of a process", TimeSpan.FromMilliseconds(milliseconds), HasEnded, HasEnded);
+    }
 
     [Replaces(ProcessType, "get_ProcessorAffinity")]
     private static nint GetAffinity() => (nint)(ulong.MaxValue >> Math.Max(0, 64 - Environment.ProcessorCount));
@@ -36,13 +48,16 @@ internal static class ProcessDetours
     [Replaces(ProcessType, "get_PriorityClass")]
     private static ProcessPriorityClass GetPriority() => ProcessPriorityClass.Normal;
 
-    // The files of the real process do not change, so its first module tells a program where it is installed.
-    [Replaces(ProcessType, "get_Modules")]
-    private static ProcessModuleCollection GetModules() => InterceptedRun.Really(static () =>
+    // The file of the real process tells a program where it is installed. Its other modules depend on the earlier tests.
+    [Replaces(ProcessType, "get_MainModule")]
+    private static ProcessModule GetMainModule() => InterceptedRun.Really(static () =>
     {
         using var real = Process.GetCurrentProcess();
-        return new ProcessModuleCollection([real.Modules[0]]);
+        return real.MainModule!;
     });
+
+    [Replaces(ProcessType, "get_Modules")]
+    private static ProcessModuleCollection GetModules() => new([GetMainModule()]);
 
     [Replaces(ProcessType, "GetProcesses")]
     private static Process[] GetAll() => [.. Visible.Select(static one => Process.GetProcessById(one.Id))];

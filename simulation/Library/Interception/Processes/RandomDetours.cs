@@ -1,11 +1,10 @@
 using System.Runtime.CompilerServices;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
 
-/// <summary>Takes random numbers, and the hash codes of objects and strings, from the seed.</summary>
+/// <summary>Takes random numbers, and the hash codes of objects, from the seed.</summary>
 internal static class RandomDetours
 {
     private static InterceptedRun Run => InterceptedRun.Current;
@@ -21,17 +20,6 @@ internal static class RandomDetours
 
     [Replaces(InterceptedRandom.SecretGenerator, "GetBytes")]
     private static void FillSecret(nint address, int length) => Run.Random.FillSecret(address, length);
-
-    // In reality, each process has other hash codes of strings. Here, tables are shared by processes and outlive runs, so only the codes
-    // that the user's code takes for its own purposes differ.
-    [Replaces(PatchedFiles.HookType, "ShiftHash")]
-    private static int ShiftHash(int real, RuntimeTypeHandle caller)
-    {
-        Incarnation process = Run.Process.Incarnation;
-        ulong salt = StableHash.Combine(StableHash.Combine(Run.World.Options.Seed, (ulong)process.Machine.Index), (ulong)process.Number);
-        bool varies = !StaticFields.IsInSharedInitializer && CodeOwners.IsOfUser(Type.GetTypeFromHandle(caller)!.Assembly);
-        return varies ? (int)StableHash.Mix(StableHash.Combine(salt, (uint)real)) - real : 0;
-    }
 
     // The runtime would draw the code from the real thread. This one is written to the header of the object, where the runtime finds it,
     // also after the run. The header of an object that is locked has no room for it.

@@ -9,19 +9,17 @@ namespace SimGraph.Simulation.Interception.Processes;
 /// </summary>
 internal sealed class ScenarioReads
 {
-    private readonly HashSet<(nint Class, string Field)> _read = [];
+    private readonly HashSet<(int Place, (nint Class, string Field) Key)> _read = [];
+    private readonly HashSet<int> _placesOfMachines = [];
     private readonly Dictionary<(nint Class, string Field), Machine> _writers = [];
     private readonly HashSet<(nint Class, string Field)> _changedByScenario = [];
     private World? _world;
 
-    /// <summary>Notes that the code of the test assembly reads a field, or the property that has it.</summary>
-    public void Add(Incarnation reader, RuntimeTypeHandle type, string field)
+    /// <summary>Notes that a place in the test assembly reads a field, or the property that has it.</summary>
+    public void Add(Incarnation reader, RuntimeTypeHandle type, string field, int place)
     {
-        if (reader.Machine == reader.World.Harness)
-        {
-            _world = reader.World;
-            _read.Add((type.Value, field));
-        }
+        _world = reader.World;
+        _ = reader.Machine == _world.Harness ? _read.Add((place, (type.Value, field))) : _placesOfMachines.Add(place);
     }
 
     public void NoteChanges(SimulatedProcess process)
@@ -37,14 +35,16 @@ internal sealed class ScenarioReads
     /// <summary>Fails a run that has passed, and adds a note to one that has failed.</summary>
     public RunResult Explain(RunResult result)
     {
-        foreach (Machine machine in _world?.AllMachines ?? [])
+        foreach (Machine machine in _read.Count == 0 ? [] : _world!.AllMachines)
         {
             (machine.Process?.Intercepted as SimulatedProcess)?.End();
         }
 
         using var real = new RealScope();
-        string[] problems =
-            [.. _read.Where(_writers.ContainsKey).Except(_changedByScenario).Select(Describe).Order(StringComparer.Ordinal)];
+
+        // Code that both sides run, such as a cache, means the copy of its own process.
+        string[] problems = [.. _read.Where(one => !_placesOfMachines.Contains(one.Place)).Select(static one => one.Key)
+            .Where(_writers.ContainsKey).Except(_changedByScenario).Select(Describe).Order(StringComparer.Ordinal)];
         return problems is [] || result.Stopped ? result : result with
         {
             Violation = result.Violation?.With(SectionKind.Note, problems)

@@ -23,8 +23,8 @@ internal static class StaticDetours
     private static void NoteCall(object? task, RuntimeTypeHandle caller, string place) => Fields.Calls.Add(task, caller, place);
 
     [Replaces(PatchedFiles.HookType, "NoteRead")]
-    private static void NoteRead(RuntimeTypeHandle type, string field) =>
-        InterceptedRun.Current.Part<ScenarioReads>().Add(InterceptedRun.Current.Process.Incarnation, type, field);
+    private static void NoteRead(RuntimeTypeHandle type, string field, int place) =>
+        InterceptedRun.Current.Part<ScenarioReads>().Add(InterceptedRun.Current.Process.Incarnation, type, field, place);
 
     [Replaces(PatchedFiles.HookType, "IsInRun")]
     private static bool IsInRun() => true;

@@ -7,12 +7,12 @@ namespace SimGraph.InterceptionPatcher.Editing;
 /// <summary>A copy of the shared framework, whose assemblies are read and replaced.</summary>
 internal sealed class FrameworkFolder(string path) : IDisposable
 {
-    private readonly IAssemblyResolver _resolver = Resolve(path);
+    private readonly BaseAssemblyResolver _resolver = Resolve(path);
 
     public string[] Assemblies
         => [.. Directory.GetFiles(path, "*.dll").Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)];
 
-    public static IAssemblyResolver Resolve(params string[] folders)
+    public static BaseAssemblyResolver Resolve(params string[] folders)
     {
         // By default the resolver also searches the current folder.
         var resolver = new DefaultAssemblyResolver();

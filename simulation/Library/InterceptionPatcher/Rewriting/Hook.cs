@@ -29,13 +29,16 @@ internal enum Hook
     /// <summary><c>int (int id)</c>: the number to add to the ID of a thread.</summary>
     ShiftThreadId,
 
-    /// <summary><c>int (int hash, RuntimeTypeHandle caller)</c>: the number to add to the hash code of a string.</summary>
+    /// <summary><c>int (int hash, object comparer, RuntimeTypeHandle caller)</c>: what to add to the hash code of a string.</summary>
     ShiftHash,
+
+    /// <summary><c>void (RuntimeTypeHandle type)</c>: an object of a class that takes such hash codes is created.</summary>
+    CreateTable,
 
     /// <summary><c>ref byte ()</c>: the memory of the exit code.</summary>
     FindExitCode,
 
-    /// <summary><c>void (RuntimeTypeHandle type, string field)</c>: the test assembly reads a static field.</summary>
+    /// <summary><c>void (RuntimeTypeHandle type, string field, int place)</c>: the test assembly reads a static field.</summary>
     NoteRead,
 
     /// <summary><c>void (long point, string place, string assembly)</c>: other threads may run first.</summary>

@@ -94,12 +94,12 @@ internal sealed class HookBridge
         return method;
     }
 
-    /// <summary>Returns a static field of the bridge, which is false at first.</summary>
-    public FieldDefinition MarkOf(string name)
+    /// <summary>Returns a static field of the bridge, which is false at first, unless it has another type.</summary>
+    public FieldDefinition MarkOf(string name, TypeReference? type = null)
     {
         if (_class.Fields.FirstOrDefault(one => one.Name == name) is not { } field)
         {
-            _class.Fields.Add(field = new(name, FieldAttributes.Assembly | FieldAttributes.Static, _module.TypeSystem.Boolean));
+            _class.Fields.Add(field = new(name, FieldAttributes.Assembly | FieldAttributes.Static, type ?? _module.TypeSystem.Boolean));
         }
 
         return field;
@@ -129,10 +129,11 @@ internal sealed class HookBridge
             Hook.NoteCall => [types.Void, types.Object, TypeHandle, types.String],
             Hook.Create or Hook.Write => [types.Void, types.Object],
             Hook.ShiftThreadId => [types.Int32, types.Int32],
-            Hook.ShiftHash => [types.Int32, types.Int32, TypeHandle],
+            Hook.ShiftHash => [types.Int32, types.Int32, types.Object, TypeHandle],
+            Hook.CreateTable => [types.Void, TypeHandle],
             Hook.FindExitCode => [new ByReferenceType(types.Byte)],
             Hook.DropTimer => [types.Void, types.Object, types.String],
-            Hook.NoteRead => [types.Void, TypeHandle, types.String],
+            Hook.NoteRead => [types.Void, TypeHandle, types.String, types.Int32],
             Hook.Preempt => [types.Void, types.Int64, types.String, types.String],
             Hook.CallNative => [types.Boolean, TypeHandle, types.String, types.String, types.Object],
             _ => [types.Object, types.String, new ArrayType(types.Object), TypeHandle],

@@ -13,6 +13,8 @@ namespace SimGraph.InterceptionPatcher.Rewriting;
 /// </summary>
 internal sealed class TestAccesses(HookBridge bridge)
 {
+    private int _places;
+
     public void Insert(MethodDefinition method)
     {
         (Instruction Access, Instruction[] Note)[] notes = method.Name == ".cctor" ? []
@@ -30,28 +32,43 @@ internal sealed class TestAccesses(HookBridge bridge)
         { Operand: MemberReference { DeclaringType: { } type } }
             when PatchedFiles.IsOfCompiler(type.Name) || type.Scope.Name == bridge.Module.TypeSystem.CoreLibrary.Name => [],
         { OpCode.Code: Code.Ldsfld or Code.Ldsflda, Operand: FieldReference field } => Read(field, field.Name),
-        { OpCode.Code: Code.Stsfld, Operand: FieldReference field and not FieldDefinition } => Write(field, field.Name),
+        { OpCode.Code: Code.Stsfld, Operand: FieldReference field } => Write(field, field.Name, field.FieldType),
         { OpCode.Code: Code.Call, Operand: MethodReference { HasThis: false, Name: ['g', 'e', 't', '_', .. var name] } getter } =>
             Read(getter, PatchedFiles.FieldOfProperty(name)),
-        { OpCode.Code: Code.Call, Operand: MethodReference { HasThis: false, Name: ['s', 'e', 't', '_', .. var name] } setter } =>
-            Write(setter, PatchedFiles.FieldOfProperty(name)),
+        { Operand: MethodReference { HasThis: false, Name: ['s', 'e', 't', '_', .. var name], Parameters: [var value] } setter }
+            when access.OpCode == OpCodes.Call => Write(setter, PatchedFiles.FieldOfProperty(name), value.ParameterType),
         _ => [],
     };
 
     private Instruction[] Read(MemberReference member, string field) =>
-        [Create(OpCodes.Ldtoken, member.DeclaringType), Create(OpCodes.Ldstr, field), bridge.Call(Hook.NoteRead)];
+    [
+        Create(OpCodes.Ldtoken, member.DeclaringType), Create(OpCodes.Ldstr, field), Create(OpCodes.Ldc_I4, _places++),
+        bridge.Call(Hook.NoteRead),
+    ];
 
-    private Instruction[] Write(MemberReference member, string field)
+    // An object of another assembly may hold what is real, as a logger holds its file. A number or a text is only a setting. Its value is
+    // kept, because other code may change the real field at any time.
+    private Instruction[] Write(MemberReference member, string field, TypeReference type)
     {
-        string name = PatchedFiles.AssignmentMarkOf(member.DeclaringType.FullName, field);
-        return [Create(OpCodes.Call, bridge.MethodOf(name, owner =>
+        if (member.DeclaringType.Scope == bridge.Module || member.DeclaringType.IsGenericInstance || !IsSetting(type))
         {
-            MethodDefinition mark = HookBridge.AddMethod(owner, $"<Mark>{owner.Methods.Count}", bridge.Module.TypeSystem.Void);
+            return [];
+        }
+
+        TypeSystem types = bridge.Module.TypeSystem;
+        string name = PatchedFiles.AssignmentMarkOf(member.DeclaringType.FullName, field);
+        return [Create(OpCodes.Dup), Create(OpCodes.Call, bridge.MethodOf(name, owner =>
+        {
+            MethodDefinition keep = HookBridge.AddMethod(owner, $"<Keep>{owner.Methods.Count}", types.Void, type);
             Instruction end = Create(OpCodes.Nop);
-            HookBridge.Append(
-                mark, bridge.Call(Hook.IsInRun), Create(OpCodes.Brtrue, end), Create(OpCodes.Ldc_I4_1),
-                Create(OpCodes.Stsfld, bridge.MarkOf(name)), end);
-            return mark;
+            Instruction[] array = keep.Body.GetILProcessor().NewArray([[Create(OpCodes.Ldarg_0), Create(OpCodes.Box, type)]]);
+            HookBridge.Append(keep, [bridge.Call(Hook.IsInRun), Create(OpCodes.Brtrue, end), .. array,
+                Create(OpCodes.Stsfld, bridge.MarkOf(name, types.Object)), end]);
+            return keep;
         }))];
     }
+
+    private static bool IsSetting(TypeReference type) => type.MetadataType == MetadataType.String || type.IsPrimitive
+        || (type.IsValueType && type.Resolve() is { } found
+            && found.CustomAttributes.All(static one => one.AttributeType.Name != "IsByRefLikeAttribute"));
 }

@@ -47,18 +47,19 @@ internal sealed class UnsafeAccessors(HookBridge bridge)
         {
             Parameters = { new(owner.ParameterType) },
         };
-        Instruction missing = Create(OpCodes.Pop);
+        (Instruction missing, Instruction outside) = (Create(OpCodes.Pop), Create(OpCodes.Ldarg_0));
         accessor.Body = new(accessor);
         HookBridge.Append(
             accessor,
             [
-                .. LoadClass(owner), Create(OpCodes.Ldstr, field), Create(OpCodes.Ldc_I8, PatchedFiles.HashOf(field)),
+                bridge.Call(Hook.IsInRun), Create(OpCodes.Brfalse, outside), .. LoadClass(owner, accessor.DeclaringType),
+                Create(OpCodes.Ldstr, field), Create(OpCodes.Ldc_I8, PatchedFiles.HashOf(field)),
                 bridge.Call(Hook.FindField), Create(OpCodes.Dup), Create(OpCodes.Brfalse, missing),
             ]);
-        HookBridge.Append(accessor, missing, Create(OpCodes.Ldarg_0), Create(OpCodes.Call, called));
+        HookBridge.Append(accessor, missing, outside, Create(OpCodes.Call, called));
     }
 
-    private Instruction[] LoadClass(ParameterDefinition owner)
+    private Instruction[] LoadClass(ParameterDefinition owner, TypeDefinition caller)
     {
         TypeReference type = bridge.CoreType("System", "Type");
         TypeSystem types = bridge.Module.TypeSystem;
@@ -66,9 +67,22 @@ internal sealed class UnsafeAccessors(HookBridge bridge)
             ? [Create(OpCodes.Ldtoken, (owner.ParameterType as ByReferenceType)?.ElementType ?? owner.ParameterType)]
             :
             [
-                Create(OpCodes.Ldstr, name), Create(OpCodes.Ldc_I4_1),
+                Create(OpCodes.Ldstr, name), .. caller.GenericParameters.Reverse().SelectMany(Substitute), Create(OpCodes.Ldc_I4_1),
                 Create(OpCodes.Call, new MethodReference("GetType", type, type) { Parameters = { new(types.String), new(types.Boolean) } }),
                 Create(OpCodes.Callvirt, new MethodReference("get_TypeHandle", bridge.TypeHandle, type) { HasThis = true }),
             ];
+
+        // The name has !0 for the first type argument of the accessor's class.
+        Instruction[] Substitute(GenericParameter parameter) =>
+        [
+            Create(OpCodes.Ldstr, $"!{parameter.Position}"), Create(OpCodes.Ldtoken, parameter),
+            Create(OpCodes.Call, new MethodReference("GetTypeFromHandle", type, type) { Parameters = { new(bridge.TypeHandle) } }),
+            Create(OpCodes.Callvirt, new MethodReference("get_AssemblyQualifiedName", types.String, type) { HasThis = true }),
+            Create(OpCodes.Callvirt, new MethodReference("Replace", types.String, types.String)
+            {
+                HasThis = true,
+                Parameters = { new(types.String), new(types.String) },
+            }),
+        ];
     }
 }

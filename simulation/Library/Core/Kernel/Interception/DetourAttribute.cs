@@ -22,6 +22,9 @@ internal class DetourAttribute(string type, string method) : Attribute
 
     /// <summary>Whether it leaves out the overloads that have further parameters.</summary>
     public bool IsExact { get; set; }
+
+    /// <summary>Whether it is also called outside runs, and on every thread. Only SimGraph.Interception has such detours.</summary>
+    public bool IsAlways { get; set; }
 }
 
 /// <summary>Marks a detour that answers every call, and so has the return type of its target.</summary>

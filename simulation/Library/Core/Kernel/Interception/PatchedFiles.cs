@@ -17,6 +17,15 @@ internal static class PatchedFiles
     /// <summary>Follows the name of such a field in that of a constant, which lists the classes of its detours.</summary>
     public const string ClassesSuffix = "Classes";
 
+    /// <summary>
+    /// A class of the core library whose static field <see cref="RunField"/> has the same detours for all threads. Its static constructor
+    /// starts that of <see cref="RunType"/>, which fills the field.
+    /// </summary>
+    public const string AlwaysType = "System.SimulationHookOfProcess";
+
+    /// <summary>The class of a run in the package SimGraph.Interception.</summary>
+    public const string RunType = "SimGraph.Simulation.Interception.InterceptedRun";
+
     /// <summary>The class that the patcher adds to each assembly that it rewrites.</summary>
     public const string BridgeType = "<SimGraph>";
 

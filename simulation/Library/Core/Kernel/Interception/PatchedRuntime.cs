@@ -16,8 +16,6 @@ internal static class PatchedRuntime
 
     private const string HookName = $"{PatchedFiles.HookType}, System.Private.CoreLib";
 
-    private const string RunName = "SimGraph.Simulation.Interception.InterceptedRun";
-
     private static readonly ConditionalWeakTable<AssemblyLoadContext, Type?> RunsOfContexts = [];
     private static readonly Type? Hook = RuntimeMembers.FindType(PatchedFiles.HookType);
 
@@ -51,7 +49,7 @@ internal static class PatchedRuntime
     /// </summary>
     public static string? Absence => IsLoaded || RunsOfContexts.GetOrAdd(
         AssemblyLoadContext.CurrentContextualReflectionContext ?? AssemblyLoadContext.Default,
-        static _ => Type.GetType($"{RunName}, {Package}")) is null ? null
+        static _ => Type.GetType($"{PatchedFiles.RunType}, {Package}")) is null ? null
         : $"the project has the package {Package}, but this process runs on plain .NET, where files and sockets are real. Run the output "
             + "of `dotnet build`, not of `dotnet publish`, on the kind of system that has built it, and look for the warning SIMGRAPH001";
 
@@ -73,7 +71,7 @@ internal static class PatchedRuntime
 
     /// <summary>Returns a static method through which the simulator, which does not reference the package, calls it.</summary>
     public static MethodInfo MethodOfPackage(string name) =>
-        RuntimeMembers.Method(PackageAssembly.GetType(RunName, throwOnError: true)!, name);
+        RuntimeMembers.Method(PackageAssembly.GetType(PatchedFiles.RunType, throwOnError: true)!, name);
 
     /// <summary>Counts the start or the end of a run. Rewritten code calls its hooks only while one is in progress.</summary>
     public static void CountRuns(int change) => Interlocked.Add(ref Runs(null), change);

@@ -1,4 +1,7 @@
+using System.Collections;
+using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Text;
 
 namespace SimGraph.Simulation.Kernel.Interception;
 
@@ -8,7 +11,10 @@ namespace SimGraph.Simulation.Kernel.Interception;
 /// <param name="memory">Its memory, as an array with one element; null if the real field applies.</param>
 internal sealed class StaticCell(nint owner, long hash, Array? memory)
 {
-    private (object? Value, int Count)? _initial;
+    // Each process compares the fields of the user's classes, so that must cost little even for a large table.
+    private const int Depth = 2, PartsMax = 200;
+
+    private object?[]? _initial;
 
     public nint Class => owner;
 
@@ -16,16 +22,31 @@ internal sealed class StaticCell(nint owner, long hash, Array? memory)
 
     public Array? Value => memory;
 
-    /// <summary>Whether the field has another value than at <see cref="KeepAsInitial"/>, or its collection another size.</summary>
-    public bool HasChanged => _initial is var (value, count) && Read() is var now
-        && !(RuntimeHelpers.Equals(value, now.Value) && count == now.Count);
+    /// <summary>Whether the field has another value than at <see cref="KeepAsInitial"/>, or its object has other contents.</summary>
+    public bool HasChanged => _initial is { } initial && Read() is var now
+        && !(initial.Length == now.Length && initial.Zip(now).All(static pair => RuntimeHelpers.Equals(pair.First, pair.Second)));
 
     public void KeepAsInitial() => _initial = Read();
 
-    private (object? Value, int Count) Read()
+    private static IEnumerable<object?> PartsOf(object? value, int depth) =>
+        (depth == 0 ? [] : ContentsOf(value).SelectMany(part => PartsOf(part, depth - 1))).Prepend(CollectionSize.Of(value)).Prepend(value);
+
+    // The objects of .NET and of packages change their fields when they are only used, as a regular expression does.
+    private static IEnumerable<object?> ContentsOf(object? value) => value switch
+    {
+        StringBuilder text => [text.Length],
+        Array items when items.GetType().GetElementType() is { IsPointer: false, IsFunctionPointer: false } => items.Cast<object?>(),
+        IEnumerable items when CollectionSize.Of(items) > 0 => items.Cast<object?>(),
+        not (null or ValueType or Delegate) when CodeOwners.IsOfUser(value.GetType().Assembly) => value.GetType()
+            .GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+            .Where(static field => field.FieldType is { IsPointer: false, IsFunctionPointer: false })
+            .Select(field => field.GetValue(value)),
+        _ => [],
+    };
+
+    private object?[] Read()
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        object? value = memory!.GetValue(0);
-        return (value, CollectionSize.Of(value));
+        return [.. PartsOf(memory!.GetValue(0), Depth).Take(PartsMax)];
     }
 }

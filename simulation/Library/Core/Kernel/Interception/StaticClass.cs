@@ -24,14 +24,11 @@ internal sealed class StaticClass
             .ToDictionary(static one => one.Item.Name, static one => one.Index);
         ModuleInitializer = type.Module.GetType(PatchedFiles.ModuleInitializerType) is { } first && first != type ? first : null;
         IsOfUser = CodeOwners.IsOfUser(type.Assembly);
-
-        // An object of another assembly may hold what is real, as a logger holds its file. A number or a text is only a setting.
         Type? ofTests = BridgesOfTests.GetOrAdd(bridge, static bridge => AssemblyLoadContext.GetLoadContext(bridge.Assembly)?.Assemblies
             .Select(static one => one.GetType(PatchedFiles.BridgeType))
             .FirstOrDefault(static one => one?.GetField(PatchedFiles.TestsMark, Declared) is not null));
         _assignmentMarks = Array.ConvertAll(fields, field =>
-            (IsSetting(field.FieldType) ? ofTests ?? bridge : bridge)
-            .GetField(PatchedFiles.AssignmentMarkOf($"{type.FullName}", field.Name), Declared));
+            (ofTests ?? bridge).GetField(PatchedFiles.AssignmentMarkOf($"{type.FullName}", field.Name), Declared));
         IsOfThread = [.. fields.Select(static field => field.IsDefined(typeof(ThreadStaticAttribute)))];
         Constructor = type.TypeInitializer?.MethodHandle.GetFunctionPointer() ?? 0;
     }
@@ -76,12 +73,14 @@ internal sealed class StaticClass
     /// <summary>Returns the position in <see cref="Fields"/>, or -1.</summary>
     public int IndexOf(string field) => _indexes.GetValueOrDefault(field, -1);
 
-    /// <summary>Whether a test has assigned a field outside all runs, as in a method that sets it up.</summary>
-    public bool IsSetByTest(int index) => _assignmentMarks[index]?.GetValue(null) is true;
+    /// <summary>Returns an array with the value that a test has assigned to a field outside all runs, as in a setup; else null.</summary>
+    public object?[]? FindAssigned(int index) => _assignmentMarks[index]?.GetValue(null) switch
+    {
+        true => [Fields[index].GetValue(null)],
+        var kept => kept as object?[],
+    };
 
     /// <summary>Creates the memory of a field, as an array with one element.</summary>
     public Array CreateCell(int index) =>
         Array.CreateInstance(Fields[index].FieldType is { IsPointer: false, IsFunctionPointer: false } type ? type : typeof(nint), 1);
-
-    private static bool IsSetting(Type type) => type.IsValueType || type == typeof(string);
 }

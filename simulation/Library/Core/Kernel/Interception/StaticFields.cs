@@ -201,11 +201,9 @@ internal abstract unsafe class StaticFields
 
         for (int index = 0; index < own.Fields.Length; index++)
         {
-            if (own.IsSetByTest(index))
-            {
-                (FieldInfo field, Array cell) = (own.Fields[index], Find(own.Fields[index])!);
-                RunShared(() => cell.SetValue(field.GetValue(null), 0));
-            }
+            object?[]? assigned = null;
+            RunShared(() => assigned = own.FindAssigned(index));
+            (assigned is null ? null : Find(own.Fields[index]))?.SetValue(assigned![0], 0);
         }
 
         Array.ForEach(own.IsOfUser ? state.Cells : [], static cell => cell?.KeepAsInitial());
