@@ -58,6 +58,7 @@ public sealed class StaticFieldTests
         await world.AddMachine("server", new()).Boot(static (_, _) => Task.Run(static () => Catalog.Orders.Add("of the server"))).Exited;
         Catalog.Orders.Add("of the scenario");
         Assert.Equal(["of the scenario"], Catalog.Orders);
+        Catalog.Orders.Clear();
     });
 
     [Fact]

@@ -16,10 +16,18 @@ internal sealed class ScenarioReads
     private World? _world;
 
     /// <summary>Notes that a place in the test assembly reads a field, or the property that has it.</summary>
-    public void Add(Incarnation reader, RuntimeTypeHandle type, string field, int place)
+    public void Add(SimulatedProcess reader, RuntimeTypeHandle type, string field, int place)
     {
-        _world = reader.World;
-        _ = reader.Machine == _world.Harness ? _read.Add((place, (type.Value, field))) : _placesOfMachines.Add(place);
+        _world = reader.Machine.World;
+        if (reader.Machine != _world.Harness)
+        {
+            _placesOfMachines.Add(place);
+        }
+        else if (_read.Add((place, (type.Value, field))) && reader.HasChanged(type, field))
+        {
+            // The scenario may undo its change before the end, as with a count of the calls in progress.
+            _changedByScenario.Add((type.Value, field));
+        }
     }
 
     public void NoteChanges(SimulatedProcess process)

@@ -24,7 +24,7 @@ internal static class StaticDetours
 
     [Replaces(PatchedFiles.HookType, "NoteRead")]
     private static void NoteRead(RuntimeTypeHandle type, string field, int place) =>
-        InterceptedRun.Current.Part<ScenarioReads>().Add(InterceptedRun.Current.Process.Incarnation, type, field, place);
+        InterceptedRun.Current.Part<ScenarioReads>().Add(InterceptedRun.Current.Process, type, field, place);
 
     [Replaces(PatchedFiles.HookType, "IsInRun")]
     private static bool IsInRun() => true;

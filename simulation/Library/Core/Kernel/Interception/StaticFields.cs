@@ -113,6 +113,10 @@ internal abstract unsafe class StaticFields
         where cell.Item is { HasChanged: true }
         select state.Class.Fields[cell.Index];
 
+    /// <summary>Whether <see cref="FindChanged"/> has a field.</summary>
+    public bool HasChanged(RuntimeTypeHandle type, string field) => _classes.GetValueOrDefault(type.Value) is { } state
+        && state.Class.IndexOf(field) is >= 0 and int index && state.Cells[index] is { HasChanged: true };
+
     /// <summary>Whether this object has the fields of a class that could have its own.</summary>
     protected virtual bool Owns(Type type) => true;
 
