@@ -37,6 +37,57 @@ public sealed class DurabilityTests
         static () => Assert.Equal(7, File.ReadAllBytes("/data")[5]));
 
     [Theory]
+    [InlineData("/other")]
+    [InlineData("/data")]
+    public void The_flush_of_a_view_leaves_out_other_views(string flushed) => AcrossPowerLoss(
+        () =>
+        {
+            Array.ForEach(["/data", "/other"], static path => CreateDurably(path, length: 1 << 17));
+            MemoryMappedViewAccessor first = MemoryMappedFile.CreateFromFile("/data").CreateViewAccessor(0, 1);
+            MemoryMappedViewAccessor second = MemoryMappedFile.CreateFromFile(flushed).CreateViewAccessor(1 << 16, 1);
+            first.Write(0, (byte)1);
+            second.Write(0, (byte)1);
+            second.Flush();
+        },
+        () => Assert.Equal((0, 1), (File.ReadAllBytes("/data")[0], File.ReadAllBytes(flushed)[1 << 16])));
+
+    [Theory]
+    [InlineData(4, null)]
+    [InlineData(20, "")]
+    [InlineData(3600, "kept")]
+    public void Linux_writes_names_and_data_back_after_its_delays(int seconds, string? expected) => AcrossPowerLoss(
+        () =>
+        {
+            File.WriteAllText("/data", "kept");
+            Thread.Sleep(TimeSpan.FromSeconds(seconds));
+            File.AppendAllText("/data", " and lost");
+        },
+        () => Assert.Equal(expected, File.Exists("/data") ? File.ReadAllText("/data") : null));
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_file_that_moves_between_folders_keeps_one_name(bool flushes)
+    {
+        HashSet<string> outcomes = [];
+        for (ulong seed = 1; seed <= 20; seed++)
+        {
+            AcrossPowerLoss(
+                () =>
+                {
+                    Array.ForEach(["/jobs/inbox", "/jobs/done"], static folder => Directory.CreateDirectory(folder));
+                    CreateDurably("/jobs/inbox/job", length: 1);
+                    File.Move("/jobs/inbox/job", "/jobs/done/job");
+                    CreateDurably(flushes ? "/jobs/done/job" : "/other", length: 1);
+                },
+                () => outcomes.Add(Assert.Single(Directory.GetFiles("/jobs", "job", SearchOption.AllDirectories))),
+                new DiskFaultOptions().PowerLoss, seed);
+        }
+
+        Assert.Equal(flushes ? 1 : 2, outcomes.Count);
+    }
+
+    [Theory]
     [InlineData("WAL", "FULL", 1)]
     [InlineData("WAL", "OFF", 0)]
     [InlineData("TRUNCATE", "FULL", 1)]
@@ -140,21 +191,31 @@ public sealed class DurabilityTests
         Assert.Equal(0, _boots);
     }
 
-    private static void AcrossPowerLoss(Action before, Action after) => Runs.Passing(async (world, _) =>
+    private static void CreateDurably(string path, long length)
     {
-        Machine machine = world.AddMachine("server", new MachineOptions());
-        machine.Disk.Faults = new() { PowerLoss = PowerLossPolicy.LosesAll };
-        foreach (Action program in (Action[])[before, after])
-        {
-            var done = new TaskCompletionSource();
-            machine.Boot((_, stop) =>
+        using FileStream file = File.OpenWrite(path);
+        file.SetLength(length);
+        file.Flush(flushToDisk: true);
+    }
+
+    private static void AcrossPowerLoss(Action before, Action after, PowerLossPolicy loss = PowerLossPolicy.LosesAll, ulong seed = 1) =>
+        Runs.Passing(
+            async (world, _) =>
             {
-                program();
-                done.SetResult();
-                return Task.Delay(Timeout.Infinite, stop);
-            });
-            await done.Task;
-            machine.PowerLoss();
-        }
-    });
+                Machine machine = world.AddMachine("server", new MachineOptions());
+                machine.Disk.Faults = new() { PowerLoss = loss };
+                foreach (Action program in (Action[])[before, after])
+                {
+                    var done = new TaskCompletionSource();
+                    machine.Boot((_, stop) =>
+                    {
+                        program();
+                        done.SetResult();
+                        return Task.Delay(Timeout.Infinite, stop);
+                    });
+                    await done.Task;
+                    machine.PowerLoss();
+                }
+            },
+            seed);
 }

@@ -54,6 +54,38 @@ public sealed class RealResourceTests : IDisposable
     }
 
     [Fact]
+    [LinuxOnly("other systems need a privilege for a link")]
+    public void A_real_link_leads_to_the_copy_of_its_target()
+    {
+        string link = Path.Join(_folder, "link");
+        File.WriteAllText(Victim, "before");
+        File.CreateSymbolicLink(link, "victim");
+
+        Runs.Passing(async _ =>
+        {
+            await File.WriteAllTextAsync(link, "after");
+            Assert.Equal(("victim", "after"), (new FileInfo(link).LinkTarget, await File.ReadAllTextAsync(Victim)));
+            File.Delete(link);
+            Assert.Equal([Victim], Directory.GetFiles(_folder));
+        });
+
+        Assert.Equal("before", File.ReadAllText(link));
+    }
+
+    [Fact]
+    public void A_real_file_that_the_run_reads_has_the_errors_of_such_a_handle()
+    {
+        File.WriteAllText(Victim, "before");
+
+        Runs.Passing(async _ =>
+        {
+            await using FileStream file = File.OpenRead(Victim);
+            RandomAccess.FlushToDisk(file.SafeFileHandle);
+            Assert.Throws<UnauthorizedAccessException>(() => RandomAccess.Write(file.SafeFileHandle, "after"u8, 0));
+        });
+    }
+
+    [Fact]
     public void A_real_database_keeps_its_rows()
     {
         using (SqliteConnection real = Databases.Open(Victim))

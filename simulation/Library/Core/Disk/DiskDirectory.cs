@@ -97,6 +97,7 @@ internal sealed class DiskDirectory : DiskNode
             }
 
             Apply(_durable, change);
+            change.Rename?.Source?.Flush(change.Rename.RemovalSequence);
         }
     }
 
@@ -129,7 +130,7 @@ internal sealed class DiskDirectory : DiskNode
         _unflushed.RemoveRange(0, dropped);
     }
 
-    /// <summary>Lowers <see cref="SurvivesTo"/> below a move whose new name will not survive. Returns true if it changed.</summary>
+    /// <summary>Lowers <see cref="SurvivesTo"/> below a move whose other half will not survive. Returns true if it changed.</summary>
     internal bool HoldBackRenames()
     {
         foreach (UnflushedName change in _unflushed)
@@ -139,7 +140,8 @@ internal sealed class DiskDirectory : DiskNode
                 break;
             }
 
-            if (change.Removed is not null && change.Rename is { Dropped: false } rename && !rename.Target.WillHold(rename.Sequence))
+            if (change.Rename is { Dropped: false } rename && (change.Removed is not null ? !rename.Target.WillHold(rename.Sequence)
+                : rename.Source?.WillHold(rename.RemovalSequence) is false))
             {
                 SurvivesTo = change.Sequence - 1;
                 return true;
@@ -235,7 +237,11 @@ internal sealed class DiskDirectory : DiskNode
     {
         if (!renames.TryGetValue(rename, out RenameAcrossFolders? copy))
         {
-            copy = new RenameAcrossFolders((DiskDirectory)copies[rename.Target], rename.Sequence) { Dropped = rename.Dropped };
+            copy = new RenameAcrossFolders((DiskDirectory)copies[rename.Target], rename.Sequence)
+            {
+                Source = rename.Source is null ? null : (DiskDirectory?)copies.GetValueOrDefault(rename.Source),
+                Dropped = rename.Dropped,
+            };
             renames.Add(rename, copy);
         }
 

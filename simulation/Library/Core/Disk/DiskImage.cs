@@ -93,7 +93,10 @@ internal sealed partial class DiskImage
         return directory;
     }
 
-    internal void Rename(string source, string target)
+    /// <param name="source">The file.</param>
+    /// <param name="target">Its new path.</param>
+    /// <param name="isAtomic">Whether a power loss leaves only one of its names, even if they are in two folders.</param>
+    internal void Rename(string source, string target, bool isAtomic = false)
     {
         DiskDirectory from = FindDirectory(DiskPath.DirectoryOf(source))
             ?? throw new DiskException(DiskError.NotFound, source, "the folder does not exist");
@@ -123,7 +126,7 @@ internal sealed partial class DiskImage
         }
         else
         {
-            var rename = new RenameAcrossFolders(to, ++_sequence);
+            var rename = new RenameAcrossFolders(to, ++_sequence) { Source = isAtomic ? from : null };
             to.Change(new UnflushedName(rename.Sequence, Removed: null, newName, inode, rename));
             from.Change(new UnflushedName(++_sequence, oldName, Added: null, Node: null, rename));
         }

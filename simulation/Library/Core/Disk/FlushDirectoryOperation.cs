@@ -16,7 +16,7 @@ internal sealed class FlushDirectoryOperation(SimulatedDisk disk, string path) :
             ?? throw new DiskException(DiskError.NotFound, Path, "there is no such folder to flush");
         if (Disk.Fails(this))
         {
-            Disk.Image.HasFailedFlush = true;
+            Disk.BeginFailedFlush();
             directory.FailFlush(_mark, Disk.Choose);
             throw new DiskException(
                 DiskError.InputOutput, Path, "the folder could not be flushed: what is durable is unknown (simulated)");
@@ -24,7 +24,7 @@ internal sealed class FlushDirectoryOperation(SimulatedDisk disk, string path) :
 
         if (Disk.Strikes(DiskFaultKind.IgnoredFlush, Path))
         {
-            Disk.Image.HasFailedFlush = true;
+            Disk.BeginFailedFlush();
             directory.FailFlush(_mark, SimulatedDisk.LoseAll);
         }
         else

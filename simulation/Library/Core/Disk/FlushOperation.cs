@@ -17,7 +17,7 @@ internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string
         Disk.Image.Close(inode);
         if (Disk.Fails(this))
         {
-            Disk.Image.HasFailedFlush = true;
+            Disk.BeginFailedFlush();
             inode.FailFlush(_mark, Disk.Choose);
             throw new DiskException(
                 DiskError.InputOutput, Path, "the flush failed: what was written since the last one may be lost (simulated)");
@@ -25,7 +25,7 @@ internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string
 
         if (Disk.Strikes(DiskFaultKind.IgnoredFlush, Path))
         {
-            Disk.Image.HasFailedFlush = true;
+            Disk.BeginFailedFlush();
             inode.FailFlush(_mark, SimulatedDisk.LoseAll);
         }
         else

@@ -11,6 +11,12 @@ internal sealed class RenameAcrossFolders(DiskDirectory target, long sequence)
     /// <summary>The sequence number of the change that adds the name to the target.</summary>
     internal long Sequence { get; } = sequence;
 
+    /// <summary>The folder of the old name, if the new name must not become durable alone either; otherwise null.</summary>
+    internal DiskDirectory? Source { get; init; }
+
+    /// <summary>The sequence number of the change that removes the old name.</summary>
+    internal long RemovalSequence => Sequence + 1;
+
     /// <summary>True if the new name never became durable because a flush of its folder failed.</summary>
     internal bool Dropped { get; set; }
 }

@@ -34,6 +34,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     private readonly ChoiceSite _slowSite;
     private readonly DiskFaultRequests _requests = new(FaultNames.Length);
     private readonly CallsInFlight _inFlight = new();
+    private WriteBack? _writeBack;
     private int _processes;
     private long _fullUntilTicks;
     private readonly DiskStalls _stalls = new();
@@ -182,6 +183,16 @@ public sealed partial class SimulatedDisk : MachineDevice
         return true;
     }
 
+    /// <summary>Lets the changes that a file or a folder has now become durable after a delay, even without a flush.</summary>
+    internal void WriteBackLater(DiskNode changed) => (_writeBack ??= new()).Note(changed, Image, _world.Scheduler.NowTicks);
+
+    /// <summary>Called before a flush loses changes. It cannot lose those that have been written back.</summary>
+    internal void BeginFailedFlush()
+    {
+        _writeBack?.CatchUp(_world.Scheduler.NowTicks);
+        Image.HasFailedFlush = true;
+    }
+
     internal void FillIfStruck(string path)
     {
         if (Strikes(DiskFaultKind.Full, path))
@@ -275,6 +286,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     private void LosePower(DiskChooser choose)
     {
         TearingEvents++;
+        _writeBack?.CatchUp(_world.Scheduler.NowTicks);
         DiskLoss loss = Image.LosePower(choose);
         CountIf(loss.Names > 0, "disk.lost-names");
         CountIf(loss.Changes > 0, "disk.lost-writes");

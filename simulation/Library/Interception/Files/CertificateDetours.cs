@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography.X509Certificates;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Files;
@@ -13,17 +14,26 @@ internal static class CertificateDetours
 
     [Replaces(OneType, "FromFile")]
     private static object LoadOne(string path, object password, X509KeyStorageFlags flags) =>
-        OneOf(null, File.ReadAllBytes(path), password, flags);
+        OneOf(null, Read(path), password, flags);
 
     [Replaces(ManyType, "FromFile")]
     private static object LoadMany(string path, object password, X509KeyStorageFlags flags) =>
-        ManyOf(null, File.ReadAllBytes(path), password, flags);
+        ManyOf(null, Read(path), password, flags);
 
     [Replaces($"{Space}.X509CertificateLoader{In}", "LoadCertificateFromFile")]
-    private static X509Certificate2 Load(string path) => X509CertificateLoader.LoadCertificate(File.ReadAllBytes(path));
+    private static X509Certificate2 Load(string path) => X509CertificateLoader.LoadCertificate(Read(path));
 
+    // An empty file has an unknown format, whereas an empty array would be a wrong argument.
     [Replaces($"{Space}.X509Certificate2{In}", "GetCertContentType")]
-    private static X509ContentType Recognize(string path) => X509Certificate2.GetCertContentType(File.ReadAllBytes(path));
+    private static X509ContentType Recognize(string path) => X509Certificate2.GetCertContentType(Read(path) is [_, ..] bytes ? bytes : [0]);
+
+    // The exception for a file that cannot be opened has a private type of the native cryptography. So that is asked for a missing one.
+    private static byte[] Read(string path)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(path);
+        return FileCalls.StatusOf(path) is { Type: not NodeStatus.Folder } ? File.ReadAllBytes(path) : InterceptedRun.Really(
+            static () => X509CertificateLoader.LoadCertificateFromFile(Path.Join(Places.Temporary, $"{Guid.NewGuid()}"))).RawData;
+    }
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticMethod, Name = "FromBlob")]
     [return: UnsafeAccessorType($"{Space}.ICertificatePal{In}")]

@@ -1,157 +1,146 @@
 // The views of a file are views of real memory without a file. A store makes no call, so the pages are compared with the file whenever
-// that could be noticed: before each other call on the file, and when its process ends. A changed page becomes an unflushed write.
+// that could be noticed: before each other call on the file, and when a process ends. A changed page becomes an unflushed write.
+//
+// A thread may store to a view while the write of another is in flight. So the mapping remembers what the file had when it last looked,
+// and takes only the bytes that a call has changed since.
 
 using System.IO.MemoryMappedFiles;
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
-using SimGraph.Posix.Files;
+using SimGraph.Posix;
 using SimGraph.Simulation.Disk;
-using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Files;
 
-/// <summary>The memory in which one process has mapped one file.</summary>
+/// <summary>The memory behind all views of one file, in all processes that share its disk.</summary>
 internal sealed unsafe class FileMapping : IDisposable
 {
-    private const string Mapped = "System.IO.MemoryMappedFiles";
     private const int PageBytes = SparseBytes.PageBytes;
 
-    private readonly Incarnation _process = InterceptedRun.Current.Process.Incarnation;
-    private readonly HostedFile _file;
+    private readonly SimulatedDisk _disk;
+    private readonly DiskInode _inode;
     private readonly MemoryMappedFile _memory;
-    private readonly MemoryMappedViewAccessor _view;
-    private readonly byte* _start;
-    private readonly long _capacity;
-    private long _loadedMark = -1;
+    private readonly SparseBytes _known = new();
+    private MemoryMappedViewAccessor? _view;
+    private byte* _start;
+    private long _length;
+    private long _knownMark = -1;
 
-    private FileMapping(HostedFile file, long capacity)
+    public FileMapping(SimulatedDisk disk, DiskInode inode, long capacity)
     {
-        (_file, _capacity) = (file, capacity);
-        using (new RealScope())
+        // The memory cannot grow without losing its views, but its unused part costs nothing. On Windows it costs page tables.
+        (_disk, _inode) = (disk, inode);
+        Reserved = Math.Max(OperatingSystem.IsWindows() ? 1L << 30 : SparseBytes.LengthMax, 4 * capacity);
+        using var real = new RealScope();
+        _memory = MemoryMappedFile.CreateNew(
+            mapName: null, Reserved, MemoryMappedFileAccess.ReadWrite, MemoryMappedFileOptions.DelayAllocatePages,
+            HandleInheritability.None);
+    }
+
+    public long Reserved { get; }
+
+    public SafeMemoryMappedFileHandle Handle => _memory.SafeMemoryMappedFileHandle;
+
+    /// <summary>The open maps and views.</summary>
+    public List<MappedRange> Ranges { get; } = [];
+
+    /// <summary>Makes the memory show at least this much of the file.</summary>
+    public void Extend(long capacity)
+    {
+        Load();
+        long old = _length;
+        if (capacity > old)
         {
-            _memory = MemoryMappedFile.CreateNew(mapName: null, capacity);
-            _view = _memory.CreateViewAccessor();
+            using var real = new RealScope();
+            _view?.Dispose();
+            _length = (capacity + PageBytes - 1) / PageBytes * PageBytes;
+            _view = _memory.CreateViewAccessor(0, _length);
             _start = (byte*)_view.SafeMemoryMappedViewHandle.DangerousGetHandle();
         }
 
-        _process.Ending += Store;
+        Merge(new SparseBytes(), old);
     }
 
-    private DiskInode Inode => _file.Inode!;
+    /// <summary>Writes the changed pages of all views to the cache of the disk. Returns an errno, or 0.</summary>
+    public int Store() => Ranges.FindAll(static range => range.IsWritableView) is [_, ..] views
+        ? Store(views.Min(static view => view.Start), views.Max(static view => view.End), views[^1].File) : 0;
 
-    public static FileMapping? Of(HostedFile file) =>
-        InterceptedRun.Current.Part<Mappings>().FindLast(one => one.Inode == file.Inode && one._process.IsAlive);
-
-    /// <summary>Writes the changed pages to the cache of the disk.</summary>
-    public void Store()
+    /// <summary>Writes the changed pages of a range to the cache of the disk. Returns an errno, or 0.</summary>
+    public int Store(long start, long end, OpenedFile through)
     {
-        Span<byte> stored = stackalloc byte[PageBytes];
-        for (long offset = 0; _loadedMark == Inode.Mark && offset < Math.Min(_capacity, Inode.Visible.Length); offset += PageBytes)
+        Load();
+        int error = 0;
+        Span<byte> known = stackalloc byte[PageBytes];
+        for (long offset = start - (start % PageBytes); offset < Math.Min(end, _known.Length); offset += PageBytes)
         {
-            Span<byte> page = PageAt(offset)[..Inode.Visible.Read(offset, stored[..PageAt(offset).Length])];
-            if (!page.SequenceEqual(stored[..page.Length]))
+            Span<byte> page = PageAt(offset)[.._known.Read(offset, known)];
+            bool isChanged = !page.SequenceEqual(known[..page.Length]);
+            if (isChanged && _inode.Visible.Fitting(offset, page.Length, _disk.Image.BytesFree / PageBytes) < page.Length)
             {
-                _process.Machine.Disk.Image.Write(Inode, _file.Path, offset, page);
-                _process.Machine.Disk.EmitWrite(offset, page, _file.Path);
-                _loadedMark = Inode.Mark;
+                error = ErrorNumber.NoSpace;
+            }
+            else if (isChanged)
+            {
+                _disk.Image.Write(_inode, through.File.Path, offset, page);
+                _disk.EmitWrite(offset, page, through.File.Path);
+                through.Program.Files.Touch(_inode);
             }
         }
+
+        Remember();
+        return error;
     }
 
-    /// <summary>Copies the file to the memory, if a call has changed it.</summary>
+    /// <summary>Copies what calls have changed in the file to the memory.</summary>
     public void Load()
     {
-        for (long offset = 0; _loadedMark != Inode.Mark && offset < Math.Min(_capacity, Inode.Visible.Length); offset += PageBytes)
+        if (_knownMark != _inode.Mark)
         {
-            Inode.Visible.Read(offset, PageAt(offset));
+            Merge(_known, start: 0);
+            Remember();
         }
-
-        _loadedMark = Inode.Mark;
     }
 
     public void Dispose()
     {
-        _view.Dispose();
+        Ranges.Clear();
+        _view?.Dispose();
         _memory.Dispose();
     }
 
-    [Replaces($"{Mapped}.MemoryMappedFile, {Mapped}", "CreateCore")]
-    private static SafeMemoryMappedFileHandle Create(
-        SafeFileHandle? handle, string? name, HandleInheritability inheritability, MemoryMappedFileAccess access,
-            MemoryMappedFileOptions options, long capacity)
+    private void Merge(SparseBytes known, long start)
     {
-        InterceptedRun run = InterceptedRun.Current;
-        _ = name is null ? name : throw run.Refuse($"creates the shared memory '{name}' on the real computer", "give it no name");
-        OpenedFile? open = handle is null ? null : access is MemoryMappedFileAccess.Read ? FileDetours.Find(handle)
-            : FileDetours.Changed(handle);
-        if (open is null)
+        Span<byte> before = stackalloc byte[PageBytes], after = stackalloc byte[PageBytes];
+        for (long offset = start; offset < _length; offset += PageBytes)
         {
-            return Own(InterceptedRun.Really(() =>
-                handle is null ? MemoryMappedFile.CreateNew(null, capacity, access, options, inheritability)
-                : MemoryMappedFile.CreateFromFile(handle, null, capacity, access, inheritability, leaveOpen: true))
-                .SafeMemoryMappedFileHandle);
-        }
+            before[known.Read(offset, before)..].Clear();
+            after[_inode.Visible.Read(offset, after)..].Clear();
+            Span<byte> page = PageAt(offset);
+            if (before.SequenceEqual(after))
+            {
+                continue;
+            }
 
-        open.Run(file => capacity > file.Length ? FileCalls.Overlay.Truncate(file, capacity) : default);
-        if (open.Mapping is not { } mapping || mapping._capacity != capacity)
-        {
-            // A file that has grown is mapped again, and its earlier views are closed.
-            mapping = new FileMapping(open.File, capacity);
-            open.Mapping?.Forget();
-            run.Part<Mappings>().Add(mapping);
-            open.File.References++;
-            mapping.Load();
-        }
+            if (page.SequenceEqual(before))
+            {
+                after.CopyTo(page);
+                continue;
+            }
 
-        // The run owns the memory, so the code gets a handle that releases nothing.
-        var borrowed = (SafeMemoryMappedFileHandle)InterceptedRun.Copy(mapping._memory.SafeMemoryMappedFileHandle);
-        OwnsHandle(borrowed) = false;
-        return Own(borrowed);
-    }
-
-    [Detour($"{Mapped}.MemoryMappedView, {Mapped}", "CreateView")]
-    private static void CreateView(SafeMemoryMappedFileHandle handle, MemoryMappedFileAccess access)
-    {
-        if (access != MemoryMappedFileAccess.Read && !InterceptedRun.Current.Part<OwnHandles>().Contains(handle))
-        {
-            throw InterceptedRun.Current.Refuse("changes a file that was mapped outside the run", "map it in the run");
+            for (int at = 0; at < PageBytes; at++)
+            {
+                page[at] = before[at] == after[at] ? page[at] : after[at];
+            }
         }
     }
 
-    private static SafeMemoryMappedFileHandle Own(SafeMemoryMappedFileHandle handle)
+    private void Remember()
     {
-        InterceptedRun.Current.Part<OwnHandles>().Add(handle);
-        return handle;
-    }
-
-    [Replaces($"{Mapped}.MemoryMappedView, {Mapped}", "Flush")]
-    private static void Flush()
-    {
-        Incarnation process = InterceptedRun.Current.Process.Incarnation;
-        foreach (FileMapping mapping in InterceptedRun.Current.Part<Mappings>().FindAll(one => one._process == process))
+        if (_knownMark != _inode.Mark)
         {
-            mapping.Store();
-            FileCalls.Run(mapping.Inode.Unflushed.Count > 0 ? FileCalls.Overlay.Flush(mapping._file) : default, mapping._file.Path);
+            _known.CopyFrom(_inode.Visible);
+            _knownMark = _inode.Mark;
         }
     }
 
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_ownsHandle")]
-    private static extern ref bool OwnsHandle(SafeHandle handle);
-
-    private void Forget()
-    {
-        _process.Ending -= Store;
-        _loadedMark = -1;
-    }
-
-    private Span<byte> PageAt(long offset) => new(_start + offset, (int)Math.Min(PageBytes, _capacity - offset));
-
-    private sealed class OwnHandles : HashSet<SafeMemoryMappedFileHandle>;
-
-    private sealed class Mappings : List<FileMapping>, IDisposable
-    {
-        public void Dispose() => ForEach(static mapping => mapping.Dispose());
-    }
+    private Span<byte> PageAt(long offset) => new(_start + offset, PageBytes);
 }

@@ -1,9 +1,11 @@
+using System.Security.Cryptography;
 using SimGraph.Posix;
 using SimGraph.Posix.Files;
+using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Simulation.Interception.Files;
 
-/// <summary>What a simulated <c>SafeFileHandle</c> stands for.</summary>
+/// <summary>What a simulated <c>SafeFileHandle</c> stands for: a file or a folder of the disk, or a file of the kernel.</summary>
 internal sealed class OpenedFile(MachineProgram program, HostedFile file, string path)
 {
     public MachineProgram Program => program;
@@ -15,15 +17,49 @@ internal sealed class OpenedFile(MachineProgram program, HostedFile file, string
 
     public FileOptions Options { get; set; }
 
-    /// <summary>The memory in which the process has mapped the file; null if it has not.</summary>
-    public FileMapping? Mapping => FileMapping.Of(file);
+    /// <summary>The content of a file of /proc at the time of its opening; null for other files.</summary>
+    public byte[]? Text { get; init; }
+
+    public bool IsDevice => file.Inode is null && MemoryDevices.Places.Contains(file.Path);
+
+    public NodeStatus? Status => file.Inode is { } inode ? FileOverlay.StatusOf(inode, file.Path) : PathCalls.StatusAt(file.Path);
+
+    /// <summary>The memory in which the file is mapped; null if it is not.</summary>
+    public FileMapping? Mapping => InterceptedRun.Current.Part<FileMappings>().Find(file.Inode);
 
     /// <summary>Blocks until an operation on the file has ended.</summary>
     public long Run(Func<HostedFile, FileOperation> begin)
     {
-        Mapping?.Store();
-        long result = FileCalls.Run(begin(file), path);
+        FileCalls.Check(Mapping?.Store() ?? 0, path);
+        long result = FileCalls.Wait(begin(file));
         Mapping?.Load();
-        return result;
+        return result >= 0 ? result : throw FileCalls.ExceptionOf((int)-result, path);
+    }
+
+    /// <summary>Returns how much of a buffer a read may fill.</summary>
+    public int Fitting(long offset, int length) => file.Inode is null ? length : (int)Math.Clamp(file.Length - offset, 0, length);
+
+    public FileOperation Read(long offset, Memory<byte> target)
+    {
+        if (!file.IsReadable || (Text is null && !IsDevice))
+        {
+            return FileCalls.Overlay.Read(file, offset, target);
+        }
+
+        ReadOnlySpan<byte> rest = Text.AsSpan((int)Math.Min(offset, Text?.Length ?? 0));
+        rest = rest[..Math.Min(rest.Length, target.Length)];
+        rest.CopyTo(target.Span);
+        return new(IsDevice ? MemoryDevices.Read(file.Path, target.Span, RandomNumberGenerator.Fill) : rest.Length, Work: null);
+    }
+
+    public FileOperation Write(long offset, ReadOnlyMemory<byte> bytes) => bytes.IsEmpty ? default
+        : IsDevice && file.IsWritable ? new(MemoryDevices.Write(file.Path, bytes.Length), Work: null)
+        : FileCalls.Overlay.Write(file, offset, bytes, mayBeShort: false);
+
+    /// <summary>Returns an errno, or 0.</summary>
+    public int ChangeAttributes(Action<DiskNode> change)
+    {
+        string place = (file.Inode is null ? null : MachineFiles.CurrentPathOf(program.Machine, file)) ?? file.Path;
+        return FileCalls.Overlay.ChangeAttributes(FileCalls.Overlay.NodeOf(file), place, change);
     }
 }

@@ -29,7 +29,7 @@ internal static class ViewDetours
     }
 
     [Detour(Buffer, ".ctor")]
-    private static void Allow(object? handle) => _ = handle is SafeMemoryMappedViewHandle view && Run.Part<HarmlessViews>().Add(view);
+    public static void Allow(object? handle) => _ = handle is SafeMemoryMappedViewHandle view && Run.Part<HarmlessViews>().Add(view);
 
     [Detour($"{Mapped}.MemoryMappedViewAccessor, {Mapped}", "get_SafeMemoryMappedViewHandle")]
     [Detour($"{Mapped}.MemoryMappedViewStream, {Mapped}", "get_SafeMemoryMappedViewHandle")]

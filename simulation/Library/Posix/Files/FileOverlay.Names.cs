@@ -50,8 +50,9 @@ internal sealed partial class FileOverlay
     {
         bool isFolder = IsFolder(source);
         int error = !Exists(source) ? ErrorNumber.NoSuchFile
-            : Exists(target) && IsFolder(target) != isFolder ? (isFolder ? ErrorNumber.NotDirectory : ErrorNumber.IsDirectory)
             : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
+            : source.StartsWith($"{target}/", StringComparison.Ordinal) ? ErrorNumber.DirectoryNotEmpty
+            : Exists(target) && IsFolder(target) != isFolder ? (isFolder ? ErrorNumber.NotDirectory : ErrorNumber.IsDirectory)
             : IsReadOnly(source) || IsReadOnly(target) ? ErrorNumber.ReadOnlyFileSystem
             : isFolder && source != target && HasEntries(target) ? ErrorNumber.DirectoryNotEmpty
             : CopyUpTree(source);
@@ -70,11 +71,11 @@ internal sealed partial class FileOverlay
         });
     }
 
-    private static void Move(DiskImage image, string source, string target, bool isFolder)
+    private void Move(DiskImage image, string source, string target, bool isFolder)
     {
         if (!isFolder)
         {
-            image.Rename(source, target);
+            image.Rename(source, target, isAtomic: HasJournal);
             return;
         }
 

@@ -24,6 +24,9 @@ internal sealed partial class FileOverlay(MachineProgram program)
     /// <summary>Whether calls that need only the caches of Linux take no time, as long as no fault can strike them.</summary>
     public bool UsesCaches { get; set; }
 
+    /// <summary>Whether changes become durable after the usual delays of ext4, and a move between folders as a whole.</summary>
+    public bool HasJournal { get; set; }
+
     private Machine Machine => program.Machine;
 
     private ProcessDisk Disk => (ProcessDisk)program.Platform.Disk;
@@ -105,6 +108,16 @@ internal sealed partial class FileOverlay(MachineProgram program)
         return 0;
     }
 
+    /// <summary>Notes a change of the content of a file, or of the names in a folder.</summary>
+    public void Touch(DiskNode? node)
+    {
+        node?.WrittenAt = node.ChangedAt = Machine.Clock.WallTime;
+        if (HasJournal && node is not null)
+        {
+            Machine.Disk.WriteBackLater(node);
+        }
+    }
+
     private int Report(DiskException failure)
     {
         int error = failure.Error switch
@@ -130,14 +143,12 @@ internal sealed partial class FileOverlay(MachineProgram program)
         node?.Mode = mode & NodeStatus.PermissionBits;
     }
 
-    private void Touch(DiskNode? node) => node?.WrittenAt = node.ChangedAt = Machine.Clock.WallTime;
-
     // A changed name also counts as a write to its folder.
     private void Notify(string place, InotifyMask what, int cookie = 0)
     {
         if ((what & (InotifyMask.Created | InotifyMask.Deleted | InotifyMask.MovedFrom | InotifyMask.MovedTo)) != 0)
         {
-            Touch(MachineFiles.Node(Machine, DiskPath.DirectoryOf(place)));
+            Touch(Machine.Disk.Image.FindDirectory(DiskPath.DirectoryOf(place)));
         }
 
         Watcher?.Invoke(place, what, cookie);

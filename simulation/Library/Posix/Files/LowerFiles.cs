@@ -81,6 +81,9 @@ internal class LowerFiles(Machine machine, SharedKernel kernel)
     /// <summary>The target of a symbolic link; null for anything else, and for links that the real system is left to follow.</summary>
     public virtual string? LinkAt(string place) => null;
 
+    /// <summary>Spells the target of a link as the simulated disk does.</summary>
+    public virtual string RouteOf(string target) => target;
+
     /// <summary>The errno for a path that continues after this place; 0 for a folder, or if a later step reports the error.</summary>
     public virtual int CheckFolder(string place) => 0;
 

@@ -39,6 +39,7 @@ internal static class MachineFiles
         DiskDirectory? folder = machine.Disk.Image.FindDirectory(place);
         var names = new Stack<string>();
         Push(names, path);
+        bool endsWithSlash = path.EndsWith('/');
         for (int links = 0; names.TryPop(out string? name);)
         {
             if (name is "." or "..")
@@ -60,7 +61,7 @@ internal static class MachineFiles
                 continue;
             }
 
-            bool needsFolder = names.Count > 0 || path.EndsWith('/');
+            bool needsFolder = names.Count > 0 || endsWithSlash;
             DiskNode? node = folder?.Visible.GetValueOrDefault(name);
             if ((needsFolder || followsLast) && (node is null ? lower.LinkAt(next) : node.LinkTarget) is { } target)
             {
@@ -69,6 +70,8 @@ internal static class MachineFiles
                     return ErrorNumber.TooManyLinks;
                 }
 
+                target = lower.RouteOf(target);
+                endsWithSlash |= names.Count == 0 && target.EndsWith('/');
                 place = target.StartsWith('/') ? string.Empty : place;
                 folder = machine.Disk.Image.FindDirectory(place);
                 Push(names, target);

@@ -9,6 +9,10 @@ internal static unsafe partial class RealFiles
 {
     public static bool IsReadable(string path) => Access(path, 4) == 0;
 
+    /// <summary>Keeps only whether a file is executable and whether it is private, which rarely depend on the installation.</summary>
+    public static int PermissionsOf(int mode) =>
+        ((mode & 0b001_000_000) != 0 ? 0b111_101_101 : 0b110_100_100) & ((mode & 0b000_000_100) != 0 ? 0b111_111_111 : 0b111_000_000);
+
     /// <summary>Returns an invalid handle on failure. Unlike the framework, it takes no lock on the file.</summary>
     public static SafeFileHandle OpenForReading(string path) => new(Open(path, OpenFlags.CloseOnExecute), ownsHandle: true);
 
@@ -110,8 +114,6 @@ internal static unsafe partial class RealFiles
     {
         public int Type => Mode & NodeStatus.TypeBits;
 
-        /// <summary>Keeps only whether the file is executable and whether it is private, which rarely depend on the installation.</summary>
-        public int Permissions => ((Mode & 0b001_000_000) != 0 ? 0b111_101_101 : 0b110_100_100)
-            & ((Mode & 0b000_000_100) != 0 ? 0b111_111_111 : 0b111_000_000);
+        public int Permissions => PermissionsOf(Mode);
     }
 }

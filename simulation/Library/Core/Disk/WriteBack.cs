@@ -1,0 +1,42 @@
+// Nobody can see a write-back until the power fails or a flush does. So it has no timer, and catches up before those.
+
+namespace SimGraph.Simulation.Disk;
+
+/// <summary>Makes changes durable that nobody has flushed, by the time at which Linux with ext4 has done so by default.</summary>
+internal sealed class WriteBack
+{
+    // The journal commits every 5 s. Data expires after 30 s, is found within 5 s more, and then needs a commit for its length.
+    private const long NamesTicks = 5 * TimeSpan.TicksPerSecond, DataTicks = 40 * TimeSpan.TicksPerSecond;
+
+    private readonly List<(long DueTicks, DiskNode Node, long Mark)> _waiting = [];
+    private long _nextTicks;
+
+    /// <summary>Notes that a file, or the names of a folder, have just changed.</summary>
+    internal void Note(DiskNode changed, DiskImage image, long nowTicks)
+    {
+        // This only bounds the list.
+        if (nowTicks >= _nextTicks)
+        {
+            CatchUp(nowTicks);
+        }
+
+        _waiting.Add(changed is DiskInode file ? (nowTicks + DataTicks, file, file.Mark)
+            : (nowTicks + NamesTicks, changed, image.NamesMark));
+    }
+
+    internal void CatchUp(long nowTicks)
+    {
+        // A flush moves all later changes of its node. So the latest one comes first, and leaves nothing for the others.
+        for (int index = _waiting.Count - 1; index >= 0; index--)
+        {
+            if (_waiting[index] is var (dueTicks, node, mark) && dueTicks <= nowTicks)
+            {
+                (node as DiskInode)?.Flush(mark);
+                (node as DiskDirectory)?.Flush(mark);
+            }
+        }
+
+        _waiting.RemoveAll(one => one.DueTicks <= nowTicks);
+        _nextTicks = nowTicks + DataTicks;
+    }
+}
