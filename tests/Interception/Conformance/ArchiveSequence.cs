@@ -5,7 +5,7 @@ using System.Runtime.Versioning;
 namespace SimGraph.Tests.Interception.Conformance;
 
 /// <summary>A random tree is packed, and unpacked into a folder that may already have some of its names.</summary>
-[UnsupportedOSPlatform("windows")]
+[SupportedOSPlatform("linux")]
 internal sealed class ArchiveSequence : TreeSequence
 {
     protected override void Execute()

@@ -5,7 +5,7 @@ using System.Text;
 namespace SimGraph.Tests.Interception.Conformance;
 
 /// <summary>Calls of File, Directory and FileStream on a few names, some of which become links. The whole tree follows each call.</summary>
-[UnsupportedOSPlatform("windows")]
+[SupportedOSPlatform("linux")]
 internal sealed class FileSequence : TreeSequence
 {
     // Only root could use a file without these, and the umask of the computer may differ in the others.

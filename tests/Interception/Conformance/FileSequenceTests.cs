@@ -5,7 +5,7 @@ namespace SimGraph.Tests.Interception.Conformance;
 
 /// <summary>Random calls on files give the same results in a run as on real .NET.</summary>
 [LinuxOnly("other systems have other errors")]
-[UnsupportedOSPlatform("windows")]
+[SupportedOSPlatform("linux")]
 public sealed class FileSequenceTests
 {
     [Fact]

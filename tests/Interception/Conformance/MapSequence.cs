@@ -6,7 +6,7 @@ using static System.IO.MemoryMappedFiles.MemoryMappedFileAccess;
 namespace SimGraph.Tests.Interception.Conformance;
 
 /// <summary>A file that grows and shrinks, with two handles, two maps and three views, which are closed in any order.</summary>
-[UnsupportedOSPlatform("windows")]
+[SupportedOSPlatform("linux")]
 internal sealed class MapSequence : TreeSequence
 {
     private static readonly int[] Offsets = [0, 1, 99, 4095, 4096, 5000, 8192, 12_000];

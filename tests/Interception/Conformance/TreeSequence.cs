@@ -3,7 +3,7 @@ using System.Runtime.Versioning;
 namespace SimGraph.Tests.Interception.Conformance;
 
 /// <summary>A sequence that uses files. It also compares the errno of an exception, and can describe a whole folder.</summary>
-[UnsupportedOSPlatform("windows")]
+[SupportedOSPlatform("linux")]
 internal abstract class TreeSequence : Sequence
 {
     protected static readonly DateTime Past = new(2020, 2, 3, 4, 5, 6, DateTimeKind.Utc);

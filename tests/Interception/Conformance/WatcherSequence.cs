@@ -7,7 +7,7 @@ using System.Runtime.Versioning;
 namespace SimGraph.Tests.Interception.Conformance;
 
 /// <summary>Changes inside and outside a watched folder, with random filters.</summary>
-[UnsupportedOSPlatform("windows")]
+[SupportedOSPlatform("linux")]
 internal sealed class WatcherSequence : TreeSequence
 {
     protected override void Execute()
