@@ -57,7 +57,10 @@ internal sealed partial class FileOverlay
             : isFolder && source != target && HasEntries(target) ? ErrorNumber.DirectoryNotEmpty
             : CopyUpTree(source);
         error = error != 0 ? error : CopyUpTree(target, discards: true);
-        return error != 0 || source == target ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
+
+        // Nothing happens if both names are of one file.
+        bool isSame = MachineFiles.Node(Machine, source) == MachineFiles.Node(Machine, target);
+        return error != 0 || isSame ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
         {
             await CopyUpParentAsync(target);
             await Disk.ChangeNamesAsync(source, image => Move(image, source, target, isFolder));
