@@ -244,16 +244,22 @@ public sealed class FileTests
     });
 
     [Fact]
-    public void Another_file_of_the_kernel_seems_to_be_missing_and_cannot_be_opened()
+    public void Another_file_of_the_kernel_is_missing_for_code_that_can_do_without_it() => Runs.Passing(static async _ =>
     {
-        Violation violation = Runs.Failing(static _ =>
+        Assert.False(File.Exists("/proc/interrupts"));
+        try
         {
-            Assert.False(File.Exists("/proc/interrupts"));
-            return File.ReadAllTextAsync("/proc/interrupts");
-        });
+            Assert.Fail(await File.ReadAllTextAsync("/proc/interrupts"));
+        }
+        catch (IOException failure)
+        {
+            Assert.IsType<FileNotFoundException>(failure);
+        }
+    });
 
-        Assert.Equal("nondeterminism.escape", violation.Name);
-    }
+    [Fact]
+    public void Code_that_needs_such_a_file_is_refused() => Assert.Equal(
+        "nondeterminism.escape", Runs.Failing(static async _ => Assert.Empty(await File.ReadAllTextAsync("/proc/interrupts"))).Name);
 
     private static void Run(ulong seed, Action program) => Runs.Passing(_ => Task.Run(program), seed);
 

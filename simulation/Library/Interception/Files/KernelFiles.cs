@@ -3,6 +3,8 @@
 
 using System.Diagnostics;
 using System.Globalization;
+using System.Reflection;
+using System.Runtime.CompilerServices;
 using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel;
 using static System.FormattableString;
@@ -63,19 +65,29 @@ internal static class KernelFiles
     /// <summary>Returns null unless the place is a file with a text.</summary>
     public static string? TextOf(string place) => Texts.GetValueOrDefault(place)?.Invoke(InterceptedRun.Current.Process.Machine);
 
-    /// <summary>Refuses the opening of a file of the kernel that is not simulated. .NET itself can do without each of them.</summary>
+    /// <summary>Refuses the opening of a file of the kernel that is not simulated, unless the caller can do without it.</summary>
     public static void CheckOpening(string path, string place)
     {
         if (KernelTexts.IsOfKernel(place) && !MachineFiles.IsWithin(place, SharedMemory) && Describe(place) is null
-            && !InterceptedRun.Really(IsCalledByDotNet))
+            && !InterceptedRun.Really(IsOptional))
         {
-            throw InterceptedRun.Current.Refuse($"opens {path}, which belongs to the real computer", "check first whether the file exists");
+            throw InterceptedRun.Current.Refuse(
+                $"opens {path}, which belongs to the real computer", "it seems to be missing for code that checks or catches that");
         }
     }
 
-    // The types of System.IO only pass a call on.
-    private static bool IsCalledByDotNet() => new StackTrace().GetFrames().Select(static frame => frame.GetMethod()?.DeclaringType)
-        .FirstOrDefault(static type => type is not null && type.Assembly != typeof(KernelFiles).Assembly
-            && type.Namespace?.Split('.') is not (["System", "IO", ..] or ["Microsoft", "Win32", ..])) is { } caller
-        && DotNetCode.Includes(caller.Assembly) && caller.Namespace?.Split('.') is not ["System", "Runtime" or "Threading", ..];
+    // Kernels and containers differ, so most code that reads such a file has a handler for its absence. System.IO only passes the call on.
+    private static bool IsOptional()
+    {
+        MethodBase[] callers = [.. new StackTrace().GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>()
+            .SkipWhile(static method => method.Module.Assembly == typeof(KernelFiles).Assembly
+                || method.DeclaringType?.Namespace?.Split('.') is ["System", "IO", ..] or ["Microsoft", "Win32", ..])];
+        return callers.TakeWhile(method => method.Module == callers[0].Module).Any(static method =>
+            (method.GetMethodBody()?.ExceptionHandlingClauses ?? []).Count(CatchesMissingFile) > HandlersOfCompiler(method));
+    }
+
+    private static bool CatchesMissingFile(ExceptionHandlingClause handler) => handler.Flags == ExceptionHandlingClauseOptions.Filter
+        || (handler.Flags == ExceptionHandlingClauseOptions.Clause && typeof(FileNotFoundException).IsAssignableTo(handler.CatchType));
+
+    private static int HandlersOfCompiler(MethodBase method) => typeof(IAsyncStateMachine).IsAssignableFrom(method.DeclaringType) ? 1 : 0;
 }
