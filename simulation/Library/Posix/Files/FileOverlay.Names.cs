@@ -50,13 +50,17 @@ internal sealed partial class FileOverlay
     {
         bool isFolder = IsFolder(source);
         int error = !Exists(source) ? ErrorNumber.NoSuchFile
-            : Exists(target) && IsFolder(target) != isFolder ? (isFolder ? ErrorNumber.NotDirectory : ErrorNumber.IsDirectory)
             : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
+            : source.StartsWith($"{target}/", StringComparison.Ordinal) ? ErrorNumber.DirectoryNotEmpty
+            : Exists(target) && IsFolder(target) != isFolder ? (isFolder ? ErrorNumber.NotDirectory : ErrorNumber.IsDirectory)
             : IsReadOnly(source) || IsReadOnly(target) ? ErrorNumber.ReadOnlyFileSystem
             : isFolder && source != target && HasEntries(target) ? ErrorNumber.DirectoryNotEmpty
             : CopyUpTree(source);
         error = error != 0 ? error : CopyUpTree(target, discards: true);
-        return error != 0 || source == target ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
+
+        // Nothing happens if both names are of one file.
+        bool isSame = MachineFiles.Node(Machine, source) == MachineFiles.Node(Machine, target);
+        return error != 0 || isSame ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
         {
             await CopyUpParentAsync(target);
             await Disk.ChangeNamesAsync(source, image => Move(image, source, target, isFolder));
@@ -70,11 +74,11 @@ internal sealed partial class FileOverlay
         });
     }
 
-    private static void Move(DiskImage image, string source, string target, bool isFolder)
+    private void Move(DiskImage image, string source, string target, bool isFolder)
     {
         if (!isFolder)
         {
-            image.Rename(source, target);
+            image.Rename(source, target, isAtomic: HasJournal);
             return;
         }
 
