@@ -55,7 +55,7 @@ internal static class MappingCalls
                 return address;
             case MemoryFile file:
                 return Map(call, view, file.Node.Memory.Path, file.IsWritable);
-            case DeviceFile { Place: DeviceFile.Zero }:
+            case DeviceFile { Place: MemoryDevices.Zero }:
                 return call.Process.Addresses.Map(call.Thread, view with { Flags = view.Flags | Anonymous, Offset = 0 }, descriptor: -1);
             case HostedFile { Inode: not null } file:
                 // Finding stores costs a comparison of the whole file, so a read-only shared view stays so: mprotect fails with EACCES.

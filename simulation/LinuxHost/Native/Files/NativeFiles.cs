@@ -27,7 +27,7 @@ internal sealed class NativeFiles
         _program = program;
         Lower = new NativeLowerFiles(program, Memory) { Private = new("tmp", "var/tmp", ProgramUser.Home[1..]) };
         Views = new FileViews(program);
-        Locks = new RecordLocks(program);
+        Locks = new RecordLocks(program.CheckWaits);
         (program.Files.Lower, program.Files.UsesCaches) = (Lower, true);
         program.Ended += Memory.Free;
         program.Ended += Views.Free;

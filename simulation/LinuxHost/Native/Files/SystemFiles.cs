@@ -19,7 +19,6 @@ internal static class SystemFiles
 
     private const string Descriptors = "proc/self/fd";
     private const int User = ProgramUser.Id;
-    private const long MemoryKibibytes = MachineCalls.MemoryBytes >> 10;
 
     private static readonly string[] HiddenPrefixes = ["dev/", "proc/", "run/", "sys/", "var/run/", "var/lock/"];
 
@@ -36,13 +35,11 @@ internal static class SystemFiles
         ["etc/resolv.conf"] = static _ => "nameserver 127.0.0.11\noptions ndots:0\n",
         ["proc/cpuinfo"] = static _ =>
             $"processor\t: 0\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\nflags\t\t: {ProcessorFlags()}\n\n",
-        ["proc/loadavg"] = static _ => "0.00 0.00 0.00 1/1 1\n",
-        ["proc/meminfo"] = static _ =>
-            $"MemTotal: {MemoryKibibytes} kB\nMemFree: {MemoryKibibytes / 2} kB\nMemAvailable: {MemoryKibibytes / 2} kB\n"
-            + "Buffers: 0 kB\nCached: 0 kB\nSwapTotal: 0 kB\nSwapFree: 0 kB\nHugePages_Total: 0\nHugepagesize: 2048 kB\n",
-        ["proc/stat"] = static self => "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n"
-            + $"btime {(self.Program.WallTime - self.Program.Now) / TimeCalls.Second}\n",
-        ["proc/uptime"] = static self => $"{self.Program.Now / TimeCalls.Second}.00 0.00\n",
+        ["proc/loadavg"] = static _ => KernelTexts.Load,
+        ["proc/meminfo"] = static _ => KernelTexts.Memory,
+        ["proc/stat"] = static self =>
+            KernelTexts.Statistics(processors: 1, (self.Program.WallTime - self.Program.Now) / TimeCalls.Second),
+        ["proc/uptime"] = static self => KernelTexts.Uptime(self.Program.Now / TimeCalls.Second),
         ["proc/net/tcp"] = static self => SocketTables.Describe<TcpSocket>(self.Program, isV6: false),
         ["proc/net/tcp6"] = static self => SocketTables.Describe<TcpSocket>(self.Program, isV6: true),
         ["proc/net/udp"] = static self => SocketTables.Describe<UdpSocket>(self.Program, isV6: false),
@@ -74,7 +71,8 @@ internal static class SystemFiles
 
     private static readonly string[] Places =
     [
-        .. Texts.Keys, .. Links.Keys.Except(["proc/1"]), .. DeviceFile.Places, $"{MemoryFiles.Folder}/", "run/lock/", "run/postgresql/",
+        .. Texts.Keys, .. Links.Keys.Except(["proc/1"]), .. MemoryDevices.Places, $"{MemoryFiles.Folder}/", "run/lock/",
+        "run/postgresql/",
     ];
 
     // An idle Redis opens a file of /proc ten times in each second.
@@ -90,8 +88,7 @@ internal static class SystemFiles
         IsKernels(place) || place is "etc/hostname" or "etc/hosts" or "etc/resolv.conf" or "etc/mtab";
 
     /// <summary>Whether the place is in a file system of the kernel, where programs create nothing.</summary>
-    public static bool IsKernels(string place) =>
-        place.AsSpan(0, place.IndexOf('/', StringComparison.Ordinal) is var end and >= 0 ? end : place.Length) is "dev" or "proc" or "sys";
+    public static bool IsKernels(string place) => KernelTexts.IsOfKernel(place);
 
     public static LowerNode? Find(NativeProcess? self, string place)
     {
@@ -112,9 +109,9 @@ internal static class SystemFiles
             return LowerNode.LinkTo(link(self), folder);
         }
 
-        if (DeviceFile.Places.Contains(place))
+        if (MemoryDevices.Places.Contains(place))
         {
-            return new LowerNode(DeviceFile.StatusOf(place), Open: () => new DeviceFile(place, self.Program));
+            return new LowerNode(MemoryDevices.StatusOf(place), Open: () => new DeviceFile(place, self.Program));
         }
 
         return Folders.Contains(place) ? new LowerNode(folder) : ProcessFiles.Find(self.Program, place);

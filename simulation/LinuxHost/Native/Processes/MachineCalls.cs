@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Native.Processes;
 /// <summary>The calls about the machine: one processor, 4 GiB of memory, limits, and random numbers from the seed.</summary>
 internal static class MachineCalls
 {
-    public const long MemoryBytes = 4L << 30;
+    public const long MemoryBytes = Posix.Files.KernelTexts.MemoryBytes;
     private const long ClockTick = TimeCalls.Second / 100;
     private const int RandomBytesMax = 32 << 20;
     private const long Unlimited = -1;

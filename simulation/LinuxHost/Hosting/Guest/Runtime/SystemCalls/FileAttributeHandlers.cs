@@ -147,18 +147,7 @@ internal static unsafe class FileAttributeHandlers
 
     private static int FillStatus(NodeStatus known, FileStatus* status)
     {
-        int device = Caller.Process!.Machine.Index;
-        *status = new FileStatus { Mode = known.Mode, Size = known.Length, Dev = device, Ino = known.Number, HardLinkCount = 1 };
-        status->Uid = status->Gid = ProgramUser.Id;
-        (status->ATime, status->ATimeNsec) = Split(known.AccessedAt);
-        (status->MTime, status->MTimeNsec) = Split(known.WrittenAt);
-        (status->CTime, status->CTimeNsec) = Split(known.ChangedAt);
+        *status = FileStatus.Of(known, Caller.Process!.Machine.Index, Caller.Process.Machine.World.Options.Start);
         return 0;
-
-        static (long, long) Split(DateTimeOffset? known)
-        {
-            DateTimeOffset time = known ?? Caller.Process!.Machine.World.Options.Start;
-            return (time.ToUnixTimeSeconds(), time.UtcTicks % TimeSpan.TicksPerSecond * TimeSpan.NanosecondsPerTick);
-        }
     }
 }
