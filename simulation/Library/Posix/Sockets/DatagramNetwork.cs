@@ -53,7 +53,8 @@ internal sealed class DatagramNetwork(World world)
 
         uint target = MachineAddresses.IsLoopback(datagram.Target) ? MachineAddresses.Of(from) : datagram.Target;
         bool Reaches(Machine to) => target == MachineAddresses.Broadcast ? to != world.Harness
-            : MachineAddresses.IsMulticast(target) ? _bound.Exists(socket => socket.Process.Machine == to && socket.Accepts(datagram))
+            : MachineAddresses.IsMulticast(target) ? (to != from || sender.Options.GetValueOrDefault(SocketOption.MulticastLoop, 1) != 0)
+                && _bound.Exists(socket => socket.Process.Machine == to && socket.Accepts(datagram))
             : target == MachineAddresses.Of(to);
         foreach (Machine to in world.AllMachines.Where(Reaches))
         {
@@ -140,7 +141,19 @@ internal sealed class DatagramNetwork(World world)
 
         if (receivers.Length == 0 && !isBroadcast && (sender.RemoteAddress, sender.RemotePort) == (datagram.Target, datagram.TargetPort))
         {
-            Schedule(LinkOf(to, sender.Process.Machine), 0, 0, sender.ReportRefusal);
+            Refuse(sender, to);
+        }
+    }
+
+    private void Refuse(UdpSocket sender, Machine receiver)
+    {
+        if (receiver == sender.Process.Machine)
+        {
+            sender.ReportRefusal();
+        }
+        else
+        {
+            Schedule(LinkOf(receiver, sender.Process.Machine), 0, 0, sender.ReportRefusal);
         }
     }
 

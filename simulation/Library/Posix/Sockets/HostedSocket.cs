@@ -22,7 +22,8 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
     /// <summary>The options that the program has set.</summary>
     public Dictionary<SocketOption, int> Options { get; } = [];
 
-    public bool ReusesAddress => Options.GetValueOrDefault(SocketOption.ReuseAddress) != 0;
+    /// <summary>For UDP, SO_REUSEADDR lets sockets share a port, as SO_REUSEPORT does.</summary>
+    public bool ReusesAddress => this[SocketOption.ReuseAddress] != 0 || (this is UdpSocket && this[SocketOption.ReuseOnlyAddress] != 0);
 
     private bool IsV6Only => IsV6 && Options.GetValueOrDefault(SocketOption.V6Only) != 0;
 
@@ -38,6 +39,9 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
     public string? UnixPeer { get; init; }
 
     public bool IsConnected { get; protected set; }
+
+    /// <summary>Whether <c>getpeername</c> succeeds.</summary>
+    public virtual bool HasPeerAddress => IsConnected;
 
     public bool IsClosed { get; protected set; }
 

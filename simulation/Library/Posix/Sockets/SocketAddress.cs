@@ -13,8 +13,18 @@ internal static class SocketAddress
     public const byte FamilyV4 = 2;
     public const byte FamilyV6 = 10;
     private const int LengthV4 = 16;
-    private const int LengthV6 = 28;
+    private const int LengthV6 = 28, LengthV6Min = 24;
+    private const int LengthUnixMax = 110;
     private const int MappedAt = 20;
+
+    /// <summary>Returns an errno if an address does not suit a socket, or 0.</summary>
+    public static int Check(HostedSocket socket, ReadOnlySpan<byte> bytes) => (socket, (int)BitConverter.ToUInt16(bytes)) switch
+    {
+        (UnixSocket, var family) => family == FamilyUnix && bytes.Length <= LengthUnixMax ? 0 : ErrorNumber.InvalidArgument,
+        (UdpSocket, FamilyV4) when bytes.Length >= LengthV4 => 0,
+        _ when bytes.Length < (socket.IsV6 ? LengthV6Min : LengthV4) => ErrorNumber.InvalidArgument,
+        (_, var family) => family == (socket.IsV6 ? FamilyV6 : FamilyV4) ? 0 : ErrorNumber.FamilyNotSupported,
+    };
 
     public static (uint Address, int Port) Read(ReadOnlySpan<byte> bytes)
     {

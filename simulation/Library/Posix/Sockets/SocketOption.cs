@@ -16,6 +16,10 @@ internal readonly record struct SocketOption(int Level, int Name)
     public static readonly SocketOption KeepAliveCount = new(TcpLevel, 16);
     public static readonly SocketOption KeepAliveInterval = new(TcpLevel, 17);
     public static readonly SocketOption UserTimeout = OfLinux(TcpLevel, 18);
+    public static readonly SocketOption ReuseOnlyAddress = OfLinux(LinuxSocketLevel, 2);
+    public static readonly SocketOption MulticastLoop = OfLinux(IPLevel, 34);
+    public static readonly SocketOption PacketInformation = OfLinux(IPLevel, 8);
+    public static readonly SocketOption PacketInformationV6 = OfLinux(V6Level, 49);
 
     private const int SocketLevel = 0xFFFF;
     private const int LinuxSocketLevel = 1;

@@ -29,10 +29,10 @@ internal abstract class StreamSocket(MachineProgram process, bool isV6) : Hosted
     public int Accept(out StreamSocket? accepted)
     {
         accepted = null;
-        return !IsListening ? ErrorNumber.InvalidArgument : TryAccept(out accepted) ? 0 : ErrorNumber.TryAgain;
+        return !CanAccept() ? ErrorNumber.TryAgain : IsListening && TryAccept(out accepted) ? 0 : ErrorNumber.InvalidArgument;
     }
 
-    public bool CanAccept() => CanRead || !IsListening;
+    public virtual bool CanAccept() => CanRead || !IsListening;
 
     /// <summary>
     /// Sends the bytes after the first <paramref name="sent"/> ones. Returns EAGAIN while some do not fit. After the first byte, an error
@@ -46,9 +46,9 @@ internal abstract class StreamSocket(MachineProgram process, bool isV6) : Hosted
         }
 
         // A Unix stream keeps its reset for the next receive.
-        if (sent == 0 && this is UnixSocket { IsStream: true, IsBroken: true })
+        if (sent == 0 && this is UnixSocket { IsStream: true, IsBroken: true } unix)
         {
-            return ErrorNumber.BrokenPipe;
+            return bytes.IsEmpty && !unix.HasCompletedWrites ? 0 : ErrorNumber.BrokenPipe;
         }
 
         while (Error == 0 && !IsBroken && !IsClosed)

@@ -10,16 +10,22 @@ internal sealed partial class TcpSocket
 {
     private bool _owesConnectResult;
 
+    // A shutdown between a failed connect and the call that reports it leaves a socket that cannot connect again.
+    private bool _isSpent;
+
+    // A port that the kernel has chosen is free again when the connection has failed or ended.
+    private int _askedPort;
+
     public int Bind(ReadOnlySpan<byte> address)
     {
         (uint host, int port) = SocketAddress.Read(address);
         int error = !MachineAddresses.CanBind(Process.Machine, host) ? ErrorNumber.AddressNotAvailable
-            : LocalPort != 0 ? ErrorNumber.InvalidArgument
+            : LocalPort != 0 && (_askedPort != 0 || !IsConnected || HasPeerAddress) ? ErrorNumber.InvalidArgument
             : Process.Ports.IsInUse(this, host, port) ? Refuse(ErrorNumber.AddressInUse, $"port {port} is already in use")
             : 0;
         if (error == 0)
         {
-            (LocalAddress, LocalPort) = (host, port);
+            (LocalAddress, LocalPort, _askedPort) = (host, port, port);
             Autobind();
         }
 
@@ -28,7 +34,8 @@ internal sealed partial class TcpSocket
 
     public override int Listen(int backlog)
     {
-        if (IsConnected || IsConnecting)
+        // A socket that has ever begun a connection cannot listen.
+        if (Causes is not null)
         {
             return ErrorNumber.InvalidArgument;
         }
@@ -55,9 +62,19 @@ internal sealed partial class TcpSocket
     /// </summary>
     public int Connect(ReadOnlySpan<byte> address)
     {
+        if (_isSpent)
+        {
+            return ErrorNumber.InvalidArgument;
+        }
+
         if (_owesConnectResult && !IsConnecting)
         {
             _owesConnectResult = false;
+            if (_isReset)
+            {
+                StartAnew();
+            }
+
             return Error != 0 ? TakeError() : IsConnected ? 0 : ErrorNumber.ConnectionAborted;
         }
 
@@ -89,19 +106,22 @@ internal sealed partial class TcpSocket
 
     public override int Shutdown(bool reads, bool writes)
     {
-        if (IsConnected)
+        // Without a connection, the call takes effect although it fails.
+        if (!IsListening && !IsConnecting)
         {
-            return base.Shutdown(reads, writes);
+            int error = HasPeerAddress ? 0 : ErrorNumber.NotConnected;
+            (_isSpent, _owesConnectResult) = (_isSpent || (_owesConnectResult && !HasPeerAddress), false);
+            base.Shutdown(reads, writes);
+            return error;
         }
 
         // Programs use shutdown to wake a blocked accept or connect.
-        bool isOpening = IsListening || IsConnecting;
-        if (IsConnecting || (IsListening && reads))
+        if (IsConnecting || reads)
         {
             Disconnect();
         }
 
-        return isOpening ? 0 : ErrorNumber.NotConnected;
+        return 0;
     }
 
     /// <summary>Adds a connection to the backlog. Its socket inherits the options of this one.</summary>
@@ -140,6 +160,13 @@ internal sealed partial class TcpSocket
         return (accepted = next) is not null;
     }
 
+    private void StartAnew()
+    {
+        _connection?.CloseSocket();
+        _connection = null;
+        IsConnected = _isReset = _hasEnded = _readsCompleted = _writesCompleted = _hasSentEnd = false;
+    }
+
     private int Refuse(int error, string reason)
     {
         Process.Explain(reason);
@@ -173,7 +200,7 @@ internal sealed partial class TcpSocket
         catch (NetworkException failure)
         {
             _turns?.Traffic.CountFailedConnect(target.Port);
-            IsConnecting = false;
+            (IsConnecting, LocalPort) = (false, _askedPort);
             Break(failure.Error == NetworkError.Refused ? ErrorNumber.ConnectionRefused : ErrorNumber.HostUnreachable);
         }
         catch (OperationCanceledException)

@@ -33,6 +33,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
     private bool _isReset;
     private bool _readsCompleted;
     private bool _writesCompleted;
+    private bool _hasSentEnd;
 
     public bool IsConnecting { get; private set; }
 
@@ -58,26 +59,31 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     public override int Available => _received.Length;
 
-    public override bool CanRead => Available > 0 || IsAtEnd || _backlog.Count > 0;
+    public override bool CanRead => IsListening ? _backlog.Count > 0 : Available > 0 || IsAtEnd;
 
-    public override bool CanWrite => !IsListening && (IsBroken || _connection is { IsWriteWaiting: false });
+    public override bool CanWrite => !IsListening && !IsConnecting && (IsBroken || _connection is { IsWriteWaiting: false });
 
     public override bool IsHungUp => !IsListening && IsBroken && (IsAtEnd || !IsConnected);
 
-    bool IKernelSocket.ResetsOnClose => _isInBacklog || Linger == 0 || Available > 0 || _connection!.Readable > 0;
+    public override bool HasPeerAddress => IsConnected && !_isReset && !IsFinished;
+
+    bool IKernelSocket.ResetsOnClose => !IsFinished && (_isInBacklog || Linger == 0 || Available > 0 || _connection!.Readable > 0);
 
     TimeSpan? IKernelSocket.UserTimeout => this[SocketOption.UserTimeout] is > 0 and var limit ? TimeSpan.FromMilliseconds(limit) : null;
 
-    protected override bool HasPeer => IsConnected || IsConnecting;
+    protected override bool HasPeer => IsConnected || IsConnecting || (IsAtEnd && !IsListening);
 
     protected override bool IsAtEnd => _hasEnded || _isReset || _readsCompleted;
+
+    // After the end of both streams the kernel has no connection left that it could reset.
+    private bool IsFinished => _hasEnded && _hasSentEnd && !_connection!.Outgoing.IsInTransit;
 
     public override string ToString() => IsListening ? $"listening socket of port {LocalPort}"
         : $"socket of port {LocalPort}, connected to port {RemotePort}";
 
     public override void CompleteWrites()
     {
-        _writesCompleted = true;
+        (_writesCompleted, _hasSentEnd) = (true, _connection is not null);
         Causes?.OnShutdown();
         _connection?.CompleteWrites();
         _connection?.Outgoing.DeliverLocally();
@@ -93,11 +99,16 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
     /// <summary>Resets the connection, or stops listening or connecting.</summary>
     public override void Disconnect()
     {
+        bool wasListening = IsListening;
         Causes?.OnClosing();
         StopOpening();
         _connection?.Abort();
         _keepAlive?.Update();
-        Break(ErrorNumber.ConnectionReset);
+        Break(wasListening ? 0 : ErrorNumber.ConnectionReset);
+        if (wasListening)
+        {
+            StartAnew();
+        }
     }
 
     /// <summary>Acts as if the peer had closed the connection and exited: a receive finds the end, and a send fails.</summary>
@@ -122,12 +133,12 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     public void OnChanged()
     {
-        if (IsClosed || _isReset || !Process.IsAlive)
+        if (IsClosed || _isReset || _connection is null || !Process.IsAlive)
         {
             return;
         }
 
-        SimulatedConnection connection = _connection!;
+        SimulatedConnection connection = _connection;
         if (IsPeerSilent)
         {
             RaiseEvents(Unblock(connection));
@@ -226,6 +237,9 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
         _isBlocked = _connection.IsWriteWaiting;
         _connection.Outgoing.DeliverLocally();
+
+        // A closed peer answers with a reset.
+        _connection.Outgoing.Receiver.Outgoing.DeliverLocally();
         return sent;
     }
 

@@ -22,9 +22,15 @@ internal sealed class UdpSocket : HostedSocket
 
     public override int Available => _received.TryPeek(out Datagram? next) ? next.Bytes.Length : 0;
 
-    public override bool CanRead => _received.Count > 0 || _hasEnded || Error != 0;
+    /// <summary>A shutdown ends only a receive that would block.</summary>
+    public override bool CanRead => _received.Count > 0 || (_hasEnded && !IsNonBlocking) || Error != 0;
 
     public override bool CanWrite => true;
+
+    public override bool IsHungUp => _hasEnded && _writesCompleted;
+
+    /// <summary>An error alone does not make the socket readable.</summary>
+    public override PollEvents Poll => (base.Poll & ~PollEvents.In) | (_received.Count > 0 || _hasEnded ? PollEvents.In : 0);
 
     protected override bool IsAtEnd => _hasEnded;
 
@@ -70,11 +76,12 @@ internal sealed class UdpSocket : HostedSocket
     public int Send(byte[] bytes, ReadOnlySpan<byte> address)
     {
         (uint host, int port) = address.IsEmpty ? (RemoteAddress, RemotePort) : SocketAddress.ReadTarget(address);
-        int error = address.IsEmpty && !IsConnected ? ErrorNumber.DestinationRequired
+        int error = bytes.Length > ushort.MaxValue && !IsV6 ? ErrorNumber.MessageTooLong
+            : address.IsEmpty && !IsConnected ? ErrorNumber.DestinationRequired
             : port == 0 || (!CanReach(host) && host != MachineAddresses.Broadcast) ? ErrorNumber.InvalidArgument
             : bytes.Length > Datagram.BytesMax ? ErrorNumber.MessageTooLong
             : host == MachineAddresses.Broadcast && this[SocketOption.Broadcast] == 0 ? ErrorNumber.AccessDenied
-            : _writesCompleted ? ErrorNumber.BrokenPipe
+            : _writesCompleted && Error == 0 ? ErrorNumber.BrokenPipe
             : !TryAutobind() ? ErrorNumber.AddressNotAvailable
             : TakeError();
         if (error == 0)
@@ -114,13 +121,14 @@ internal sealed class UdpSocket : HostedSocket
     /// <summary>Returns false if the buffer is full.</summary>
     public bool TryDeliver(Datagram datagram)
     {
-        if (_used >= BufferBytes)
+        if (_used >= Options.GetValueOrDefault(SocketOption.ReceiveBuffer, BufferBytes))
         {
             return false;
         }
 
         _used += datagram.Bytes.Length + OverheadBytes;
-        _received.Enqueue(datagram);
+        bool isDescribed = this[SocketOption.PacketInformation] != 0 || this[SocketOption.PacketInformationV6] != 0;
+        _received.Enqueue(isDescribed ? datagram with { IsDescribed = true } : datagram);
         RaiseEvents(SocketEvents.Read);
         return true;
     }
@@ -131,6 +139,10 @@ internal sealed class UdpSocket : HostedSocket
         Error = ErrorNumber.ConnectionRefused;
         RaiseEvents(SocketEvents.Read | SocketEvents.Error);
     }
+
+    /// <summary>It takes effect even if it fails.</summary>
+    public override int Shutdown(bool reads, bool writes) =>
+        base.Shutdown(reads, writes) is var error && IsConnected ? error : ErrorNumber.NotConnected;
 
     public override void CompleteWrites() => _writesCompleted = true;
 

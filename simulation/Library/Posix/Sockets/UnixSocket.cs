@@ -45,11 +45,14 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
 
     public UnixSocket? Peer { get; private set; }
 
-    public bool IsBacklogFull => IsListening && _backlog.Count > _backlogLimit;
+    /// <summary>Whether either end has shut this direction down. An empty send fails only then.</summary>
+    public bool HasCompletedWrites { get; private set; }
 
-    public override bool IsListening => _backlogLimit is not null && !_hasEnded;
+    public bool IsBacklogFull => IsListening && !_hasEnded && _backlog.Count > _backlogLimit;
 
-    public override bool IsBroken => Peer is { _hasEnded: true };
+    public override bool IsListening => _backlogLimit is not null && !IsClosed;
+
+    public override bool IsBroken => HasCompletedWrites || Peer is { _hasEnded: true };
 
     public override int Available => _received.Length;
 
@@ -57,7 +60,7 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
 
     public override bool CanWrite => !IsListening && (Peer is null || IsBroken || Room >= (IsPipe ? AtomicBytes : 1));
 
-    public override bool IsHungUp => !IsListening && (Peer is null || (_hasEnded && IsBroken));
+    public override bool IsHungUp => (Peer is null && !IsListening) || (_hasEnded && HasCompletedWrites);
 
     public override PollEvents Poll => !IsPipe ? base.Poll
         : IsWriteEnd ? (Room >= AtomicBytes ? PollEvents.Out : 0) | (IsBroken ? PollEvents.Error : 0)
@@ -92,12 +95,14 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
     public FileOperation Bind(string name, string path, int umask)
     {
         const int AllPermissions = 0b111_111_111;
-        if (Name.Length > 0 || name is [] or ['\0', ..])
+        if (name is [] or ['\0', ..])
         {
             return FileOperation.Ends(Name.Length > 0 || name.Length == 0 ? ErrorNumber.InvalidArgument : Claim(name, name));
         }
 
         int error = Resolve(path, followsLast: false, out string place);
+        error = error != 0 || Name.Length == 0 ? error
+            : Process.Files.Exists(place) ? ErrorNumber.AddressInUse : ErrorNumber.InvalidArgument;
         return error != 0 ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
         {
             long result = await Process.Files.RunAsync(Process.Files.CreateNode(place, NodeStatus.Socket, AllPermissions & ~umask));
@@ -152,11 +157,12 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
             : Resolve(name, followsLast: true, out string place) == 0 ? MachineFiles.Node(Process.Machine, place)
             : null;
         listener = key is null ? null : Process.UnixSockets.GetValueOrDefault(key);
-        int error = IsConnected ? ErrorNumber.AlreadyConnected
-            : key is null ? ErrorNumber.NoSuchFile
-            : listener is not { IsListening: true } ? ErrorNumber.ConnectionRefused
+        int error = key is null ? ErrorNumber.NoSuchFile
+            : listener is not { IsListening: true, _hasEnded: false } ? ErrorNumber.ConnectionRefused
             : !IsStream ? ErrorNumber.WrongProtocolType
             : listener.IsBacklogFull ? ErrorNumber.TryAgain
+            : IsConnected ? ErrorNumber.AlreadyConnected
+            : IsListening ? ErrorNumber.InvalidArgument
             : 0;
         if (error == 0)
         {
@@ -169,11 +175,19 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
         return error;
     }
 
-    public override void CompleteWrites() => Peer?.EndReading();
+    /// <summary>A shutdown ends only an accept that would block.</summary>
+    public override bool CanAccept() => _backlog.Count > 0 || !IsListening || (_hasEnded && !IsNonBlocking);
+
+    public override void CompleteWrites()
+    {
+        HasCompletedWrites = true;
+        Peer?.EndReading();
+    }
 
     public override void EndReading()
     {
         _hasEnded = true;
+        Peer?.HasCompletedWrites = true;
         RaiseEvents(SocketEvents.Read | SocketEvents.ReadClosed);
         Peer?.RaiseEvents(SocketEvents.Write);
     }
