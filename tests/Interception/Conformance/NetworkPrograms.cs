@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using SimGraph.HostedPrograms.Oracle;
 
 namespace SimGraph.Tests.Interception.Conformance;
 
@@ -60,6 +61,54 @@ internal static class NetworkPrograms
         notes.Note((first.Buffer.Length, second.Buffer.Length, first.RemoteEndPoint.Equals(sender.Client.LocalEndPoint)));
         receiver.Client.ReceiveTimeout = 1;
         notes.Try(() => receiver.Client.Receive(new byte[1]));
+    }
+
+    public static async Task FilesAsync(Transcript notes)
+    {
+        string path = notes.PathOf("sent"), missing = notes.PathOf("missing");
+        await File.WriteAllTextAsync(path, "file");
+        await using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.Read, 0, useAsync: true);
+        using var pair = new Connection();
+        async Task SendAsync(params SendPacketsElement[] elements)
+        {
+            using var call = new SocketAsyncEventArgs { SendPacketsElements = elements };
+            var done = new TaskCompletionSource();
+            call.Completed += (_, _) => done.SetResult();
+            await (pair.Client.SendPacketsAsync(call) ? done.Task : Task.CompletedTask);
+            notes.Note((call.SocketError, call.BytesTransferred));
+        }
+
+        notes.Try(() => pair.Client.SendFile(missing));
+        notes.Try(() => pair.Client.SendFile(path, [], [], TransmitFileOptions.Disconnect));
+        await notes.TryAsync(() => pair.Client.SendFileAsync(missing).AsTask());
+        pair.Client.SendFile(path, "<"u8, ">"u8, TransmitFileOptions.UseDefaultWorkerThread);
+        await pair.Client.SendFileAsync(path, "("u8.ToArray(), default, TransmitFileOptions.UseDefaultWorkerThread);
+        await SendAsync(new(path, 1, 2), new(")"u8.ToArray()), new(file, 3, 0));
+        await SendAsync(new("!"u8.ToArray()), new(path, 3, 2), new("never"u8.ToArray()));
+        pair.Client.Shutdown(SocketShutdown.Send);
+        using var text = new StreamReader(new NetworkStream(pair.Server));
+        notes.Note(await text.ReadToEndAsync());
+    }
+
+    public static async Task HandlesAsync(Transcript notes)
+    {
+        using var lent = new Connection();
+        using (var second = new Socket(new SafeSocketHandle(lent.Client.Handle, ownsHandle: false)))
+        {
+            Task pending = second.ReceiveAsync(new byte[1]);
+            second.Close();
+            await notes.TryAsync(() => pending);
+        }
+
+        notes.Note((await lent.Client.SendAsync(new byte[2]), await lent.Server.ReceiveAsync(new byte[5])));
+
+        // The first socket gives its descriptor away, and so must not be disposed.
+        var given = new Connection();
+        using Socket peer = given.Server;
+        var owner = new Socket(new SafeSocketHandle(given.Client.Handle, ownsHandle: true));
+        given.Client.SafeHandle.SetHandleAsInvalid();
+        owner.Dispose();
+        notes.Note(await peer.ReceiveAsync(new byte[1]));
     }
 
     public static async Task HttpAsync(Transcript notes)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using SimGraph.Simulation.Kernel.Interception;
+using static SimGraph.Simulation.Interception.Sockets.HandleState;
 using static SimGraph.Simulation.Interception.Sockets.SimulatedSocket;
 using static SimGraph.Simulation.Interception.Sockets.SocketDetours;
 
@@ -10,20 +11,28 @@ namespace SimGraph.Simulation.Interception.Sockets;
 /// <summary>The asynchronous operations of a socket.</summary>
 internal static class AsyncSocketDetours
 {
-    private const string Args = "System.Net.Sockets.SocketAsyncEventArgs, System.Net.Sockets";
+    public const string Args = "System.Net.Sockets.SocketAsyncEventArgs, System.Net.Sockets";
 
     [Replaces(Args, "DoOperationConnect")]
     private static SocketError Connect(SocketAsyncEventArgs args, SafeSocketHandle handle, CancellationToken token)
     {
-        (SimulatedSocket socket, bool isConnected) = (Of(handle), false);
-        SocketError Attempt(ref int sent)
+        SimulatedSocket socket = Of(handle);
+        SocketError result = token.IsCancellationRequested ? SocketError.OperationAborted
+            : NoteConnect(handle, socket.Descriptor.Connect(AddressIn(args).Buffer.Span[..AddressIn(args).Size]));
+        SocketError Attempt(ref int sent, ref SocketFlags flags)
         {
-            SocketError error = isConnected ? SocketError.Success : socket.Connect(AddressIn(args).Buffer.Span[..AddressIn(args).Size]);
-            isConnected = error == SocketError.Success;
-            return isConnected && args.Count > 0 ? socket.Send(BufferOf(args), [], ref sent) : error;
+            bool hasEnded = result == SocketError.WouldBlock && socket.Descriptor.CanEndConnect();
+            result = hasEnded ? NoteConnect(handle, socket.Descriptor.EndConnect()) : result;
+            SocketError error =
+                result == SocketError.Success && args.Count > 0 ? socket.Descriptor.Send(BufferOf(args), 0, [], ref sent) : result;
+            socket.HasUnblocked = error == SocketError.WouldBlock || socket.IsNonBlocking;
+            return error;
         }
 
-        return socket.Start(args, writes: true, Attempt, token);
+        // A Unix socket that must not block does not wait for room in the backlog.
+        return result == SocketError.WouldBlock && socket.Socket is Posix.Sockets.UnixSocket
+            ? new SocketOperation(socket, args, writes: true, Attempt).Finish(result)
+            : socket.Start(args, writes: true, Attempt, token);
     }
 
     [Replaces(Args, "DoOperationConnectEx")]
@@ -35,12 +44,12 @@ internal static class AsyncSocketDetours
         SocketAsyncEventArgs args, Socket listener, SafeSocketHandle handle, SafeSocketHandle? given, CancellationToken token)
     {
         SimulatedSocket socket = Of(handle);
-        SocketError Attempt(ref int count)
+        SocketError Attempt(ref int count, ref SocketFlags flags)
         {
-            SocketError error = socket.Accept(out SafeSocketHandle? accepted);
+            SocketError error = socket.Descriptor.Accept(out SafeSocketHandle? accepted);
             if (accepted is not null && args.AcceptSocket is { } reused)
             {
-                Of(HandleIn(reused)).Close();
+                HandleIn(reused).Dispose();
                 HandleIn(reused) = accepted;
             }
             else if (accepted is not null)
@@ -51,38 +60,67 @@ internal static class AsyncSocketDetours
             return error;
         }
 
-        return socket.Start(args, writes: false, Attempt, token);
+        return args.MemoryBuffer.Equals(default) ? socket.Start(args, writes: false, Attempt, token)
+            : throw new PlatformNotSupportedException("A simulated machine runs Linux, where an accept cannot receive data.");
     }
 
     [Replaces(Args, "FinishOperationAccept")]
     private static SocketError FinishAccept(SocketAsyncEventArgs args, SocketAddress peer)
     {
-        Of(HandleIn(args.AcceptSocket!)).WriteAddress(ofPeer: true, peer.Buffer.Span);
+        peer.Size = SocketAddresses.Write(Of(HandleIn(args.AcceptSocket!)).Socket, ofPeer: true, peer.Buffer.Span);
         return SocketError.Success;
     }
 
     // Windows would create the socket before the connection arrives.
-    [Replaces(SocketClass, "GetOrCreateAcceptSocket")]
-    private static Socket? GetAcceptSocket(Socket listener, Socket? given) => given;
+    [Detour(SocketClass, "GetOrCreateAcceptSocket")]
+    private static bool GetAcceptSocket(Socket listener, Socket? given, out Socket? result) =>
+        (result = given) is null || OperatingSystem.IsWindows();
 
-    [Replaces(Args, "DoOperationDisconnect")]
-    private static SocketError Disconnect(SocketAsyncEventArgs args, Socket socket, SafeSocketHandle handle) =>
-        Of(handle).Start(args, writes: true, (ref _) => ErrorOf(Of(handle).Socket.Shutdown(reads: true, writes: true)), default);
+    // On Unix, .NET itself shuts the socket down.
+    [Detour(Args, "DoOperationDisconnect")]
+    private static bool Disconnect(SocketAsyncEventArgs args, Socket socket, SafeSocketHandle handle, out SocketError result)
+    {
+        result = !OperatingSystem.IsWindows() ? default : Of(handle).Start(
+            args, writes: true, (ref _, ref _) => SocketErrors.ErrorOf(Of(handle).Socket.Shutdown(reads: true, writes: true)), default);
+        return OperatingSystem.IsWindows();
+    }
 
     [Replaces(Args, "DoOperationReceive")]
     [Replaces(Args, "DoOperationReceiveFrom")]
     private static SocketError Receive(SocketAsyncEventArgs args, SafeSocketHandle handle, CancellationToken token)
     {
-        SimulatedSocket socket = Of(handle);
-        SocketError Attempt(ref int count)
+        (SimulatedSocket socket, SocketError? start) = (Of(handle), null);
+        SocketError Attempt(ref int count, ref SocketFlags flags)
         {
-            Span<byte> sender = args.LastOperation == SocketAsyncOperation.ReceiveFrom ? AddressIn(args).Buffer.Span : [];
-            return args.BufferList is { } parts ? socket.Receive(parts, args.SocketFlags, sender, out count)
-                : socket.Receive(BufferOf(args), args.SocketFlags, sender, out count);
+            // Once a receive of no bytes has waited, .NET ends it without asking the kernel. So an error stays for the next call.
+            if (start is not null && args is { LastOperation: SocketAsyncOperation.Receive, Count: 0, SocketFlags: 0, BufferList: null })
+            {
+                return SocketError.Success;
+            }
+
+            (SocketDescriptor source, bool isMessage) = (socket.Descriptor, args.LastOperation == SocketAsyncOperation.ReceiveMessageFrom);
+            SocketError error = args.BufferList is { } parts ? source.Receive(parts, args.SocketFlags, out Receipt receipt)
+                : isMessage ? source.ReceiveMessage(BufferOf(args), args.SocketFlags, out receipt)
+                : source.Receive(BufferOf(args), args.SocketFlags, out receipt);
+            if (error == SocketError.Success && isMessage)
+            {
+                PacketIn(args) = receipt.Describe(AddressIn(args));
+            }
+            else if (error == SocketError.Success && args.LastOperation == SocketAsyncOperation.ReceiveFrom)
+            {
+                AddressIn(args).Size = receipt.WriteSender(AddressIn(args).Buffer.Span);
+            }
+
+            (count, flags) = (receipt.Count, receipt.Flags);
+            return error;
         }
 
-        return socket.Start(args, writes: false, Attempt, token);
+        return start ??= socket.Start(args, writes: false, Attempt, token);
     }
+
+    [Replaces(Args, "DoOperationReceiveMessageFrom")]
+    private static SocketError Receive(SocketAsyncEventArgs args, Socket socket, SafeSocketHandle handle, CancellationToken token) =>
+        Receive(args, handle, token);
 
     [Replaces(Args, "DoOperationSend")]
     [Replaces(Args, "DoOperationSendTo")]
@@ -90,15 +128,17 @@ internal static class AsyncSocketDetours
     {
         SimulatedSocket socket = Of(handle);
         byte[]? joined = args.BufferList is { } parts ? BlockingSocketDetours.Join(parts) : null;
-        SocketError Attempt(ref int sent) => socket.Send(
+        SocketError Attempt(ref int sent, ref SocketFlags flags) => socket.Descriptor.Send(
             joined ?? BufferOf(args),
+            args.SocketFlags,
             args.LastOperation == SocketAsyncOperation.SendTo ? AddressIn(args).Buffer.Span[..AddressIn(args).Size] : [],
             ref sent);
         return socket.Start(args, writes: true, Attempt, token);
     }
 
-    // The address is in its place already, and only the call ConnectEx of Windows needs a socket to be bound and updated.
+    // The results are in their places already, and only the call ConnectEx of Windows needs a socket to be bound and updated.
     [Replaces(Args, "UpdateReceivedSocketAddress")]
+    [Replaces(Args, "FinishOperationReceiveMessageFrom", Where = "Windows")]
     [Replaces(SocketClass, "WildcardBindForConnectIfNecessary", Where = "Windows")]
     private static void Skip()
     {
@@ -111,6 +151,9 @@ internal static class AsyncSocketDetours
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_socketAddress")]
     private static extern ref SocketAddress AddressIn(SocketAsyncEventArgs args);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_receiveMessageFromPacketInfo")]
+    private static extern ref IPPacketInformation PacketIn(SocketAsyncEventArgs args);
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     private static extern Socket CreateAcceptSocket(Socket listener, SafeSocketHandle handle, EndPoint peer);

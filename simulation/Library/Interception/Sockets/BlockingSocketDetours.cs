@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel.Interception;
 using static SimGraph.Simulation.Interception.Sockets.SocketDetours;
+using SocketAddress = System.Net.SocketAddress;
 
 namespace SimGraph.Simulation.Interception.Sockets;
 
@@ -14,13 +15,15 @@ internal static class BlockingSocketDetours
     private static SocketError Connect(SafeSocketHandle handle, Memory<byte> address)
     {
         var socket = SimulatedSocket.Of(handle);
-        SocketError error;
-        do
+        int timeout = socket.HasUnblocked ? Timeout.Infinite : socket.SendTimeout;
+        SocketError error = socket.Descriptor.Connect(address.Span);
+        while (socket.Repeats(ref error, socket.Descriptor.CanEndConnect, timeout))
         {
-            error = socket.Connect(address.Span);
+            error = socket is { HasUnblocked: true, Socket: TcpSocket } ? socket.Descriptor.EndConnect()
+                : socket.Descriptor.Connect(address.Span);
         }
-        while (socket.Repeats(ref error, () => socket.Socket is TcpSocket { IsConnecting: false }, socket.Socket.SendTimeout));
-        return error;
+
+        return HandleState.NoteConnect(handle, error);
     }
 
     [Replaces(Pal, "Accept")]
@@ -30,10 +33,10 @@ internal static class BlockingSocketDetours
         SocketError error;
         do
         {
-            error = socket.Accept(out accepted);
+            error = socket.Descriptor.Accept(out accepted);
         }
         while (socket.Repeats(ref error, () => ((StreamSocket)socket.Socket).CanAccept(), Timeout.Infinite));
-        length = accepted is null ? 0 : SimulatedSocket.Of(accepted).WriteAddress(ofPeer: true, address.Span);
+        length = accepted is null ? 0 : SocketAddresses.Write(SimulatedSocket.Of(accepted).Socket, ofPeer: true, address.Span);
         accepted ??= new SafeSocketHandle();
         return error;
     }
@@ -46,9 +49,9 @@ internal static class BlockingSocketDetours
         SocketError error;
         do
         {
-            error = socket.Send(bytes, address.Span, ref count);
+            error = socket.Descriptor.Send(bytes, flags, address.Span, ref count);
         }
-        while (socket.Repeats(ref error, socket.Socket.CanSend, socket.Socket.SendTimeout));
+        while (socket.Repeats(ref error, socket.Socket.CanSend, socket.SendTimeout));
         return error == SocketError.WouldBlock && count > 0 ? SocketError.Success : error;
     }
 
@@ -81,13 +84,14 @@ internal static class BlockingSocketDetours
         SafeSocketHandle handle, Span<byte> target, SocketFlags flags, Memory<byte> sender, out int senderLength, out int count)
     {
         var socket = SimulatedSocket.Of(handle);
-        senderLength = sender.IsEmpty ? 0 : socket.WriteAddress(ofPeer: true, sender.Span);
         SocketError error;
+        Receipt receipt;
         do
         {
-            error = socket.Receive(target, flags, sender.Span, out count);
+            error = socket.Descriptor.Receive(target, flags, out receipt);
         }
-        while (socket.Repeats(ref error, socket.Socket.CanReceive, socket.Socket.ReceiveTimeout));
+        while (socket.Repeats(ref error, socket.Socket.CanReceive, socket.ReceiveTimeout));
+        (count, senderLength) = (receipt.Count, receipt.WriteSender(sender.Span));
         return error;
     }
 
@@ -96,6 +100,29 @@ internal static class BlockingSocketDetours
         SafeSocketHandle handle, byte[] target, int offset, int length, SocketFlags flags, Memory<byte> sender, out int senderLength,
             out int count) =>
         ReceiveFrom(handle, target.AsSpan(offset, length), flags, sender, out senderLength, out count);
+
+    [Replaces(Pal, "ReceiveMessageFrom")]
+    private static SocketError ReceiveMessage(
+        Socket owner, SafeSocketHandle handle, Span<byte> target, ref SocketFlags flags, SocketAddress given, out SocketAddress sender,
+        out IPPacketInformation packet, out int count)
+    {
+        var socket = SimulatedSocket.Of(handle);
+        SocketError error;
+        Receipt receipt;
+        do
+        {
+            error = socket.Descriptor.ReceiveMessage(target, flags, out receipt);
+        }
+        while (socket.Repeats(ref error, socket.Socket.CanReceive, socket.ReceiveTimeout));
+        (count, flags, sender, packet) = (receipt.Count, receipt.Flags, given, receipt.Describe(given));
+        return error;
+    }
+
+    [Replaces(Pal, "ReceiveMessageFrom")]
+    private static SocketError ReceiveMessage(
+        Socket owner, SafeSocketHandle handle, byte[] target, int offset, int length, ref SocketFlags flags, SocketAddress given,
+        out SocketAddress sender, out IPPacketInformation packet, out int count) =>
+        ReceiveMessage(owner, handle, target.AsSpan(offset, length), ref flags, given, out sender, out packet, out count);
 
     [Replaces(Pal, "Receive")]
     private static SocketError Receive(SafeSocketHandle handle, Span<byte> target, SocketFlags flags, out int count) =>
@@ -110,11 +137,13 @@ internal static class BlockingSocketDetours
     {
         var socket = SimulatedSocket.Of(handle);
         SocketError error;
+        Receipt receipt;
         do
         {
-            error = socket.Receive(parts, flags, [], out count);
+            error = socket.Descriptor.Receive(parts, flags, out receipt);
         }
-        while (socket.Repeats(ref error, socket.Socket.CanReceive, socket.Socket.ReceiveTimeout));
+        while (socket.Repeats(ref error, socket.Socket.CanReceive, socket.ReceiveTimeout));
+        count = receipt.Count;
         return error;
     }
 }

@@ -20,6 +20,9 @@ internal static class HttpDetours
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
+    [Detour("System.Net.Http.HttpConnectionPool, System.Net.Http", "ConnectToTcpHostAsync")]
+    public static void ExpectPooledSocket() => Run.Part<Handlers>().ConnectsInTurn = Run.World.Scheduler.Turn;
+
     /// <summary>Whether the socket that is being created is for the pool of a handler.</summary>
     public static bool TakePooledSocket()
     {
@@ -64,9 +67,6 @@ internal static class HttpDetours
             own.Dispose();
         }
     }
-
-    [Detour("System.Net.Http.HttpConnectionPool, System.Net.Http", "ConnectToTcpHostAsync")]
-    private static void Connect() => Run.Part<Handlers>().ConnectsInTurn = Run.World.Scheduler.Turn;
 
     // The proxy of the real computer does not exist in the world.
     [Replaces("System.Net.Http.HttpClient, System.Net.Http", "get_DefaultProxy")]

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using SimGraph.Posix;
@@ -15,8 +14,6 @@ internal static class NameDetours
     private const string DnsType = "System.Net.Dns, System.Net.NameResolution";
 
     private static InterceptedRun Run => InterceptedRun.Current;
-
-    public static IPAddress AddressOf(uint address) => new(BinaryPrimitives.ReverseEndianness(address));
 
     [Replaces(DnsType, "GetHostEntryOrAddressesCore")]
     private static object Resolve(string name, bool onlyAddresses, AddressFamily family)
@@ -40,7 +37,7 @@ internal static class NameDetours
     }
 
     // Nothing can cancel a real lookup, so it may outlive a stop.
-    private static Task<IPHostEntry> StartAsync(string name, AddressFamily family, CancellationToken token)
+    public static Task<IPHostEntry> StartAsync(string name, AddressFamily family, CancellationToken token)
     {
         MachineProgram program = Run.Process.Program;
         using SimulatedTask.Interruption asSystem = program.Incarnation.EnsureOwnTask().Enter();
@@ -51,7 +48,7 @@ internal static class NameDetours
     {
         World world = program.Machine.World;
         IPAddress AddressOfHost(string host) => IPAddress.TryParse(host, out IPAddress? literal) ? literal
-            : AddressOf(world.FindMachine(host) is { } machine ? MachineAddresses.Of(machine) : MachineAddresses.Silent);
+            : SocketAddresses.AddressOf(world.FindMachine(host) is { } machine ? MachineAddresses.Of(machine) : MachineAddresses.Silent);
         try
         {
             // A URL has its host in lower case. A machine knows its own names without asking.

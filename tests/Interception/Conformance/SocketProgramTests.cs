@@ -1,0 +1,28 @@
+using Xunit;
+
+namespace SimGraph.Tests.Interception.Conformance;
+
+/// <summary>The rarer calls of sockets give the same results in a run as on real .NET.</summary>
+[LinuxOnly("other systems have other errors")]
+public sealed class SocketProgramTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
+
+    [Fact]
+    public Task Files_are_sent() => CompareAsync(NetworkPrograms.FilesAsync);
+
+    [Fact]
+    public Task Only_the_owner_of_a_handle_closes_it() => CompareAsync(NetworkPrograms.HandlesAsync);
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    private async Task CompareAsync(Func<Transcript, Task> program)
+    {
+        (var simulated, var real) = (new Transcript(_folder), new Transcript(_folder));
+
+        Runs.Passing(_ => program(simulated));
+        await program(real);
+
+        Assert.Equal(real.Lines, simulated.Lines);
+    }
+}
