@@ -113,6 +113,10 @@ internal abstract unsafe class StaticFields
         where cell.Item is { HasChanged: true }
         select state.Class.Fields[cell.Index];
 
+    /// <summary>Whether <see cref="FindChanged"/> has a field.</summary>
+    public bool HasChanged(RuntimeTypeHandle type, string field) => _classes.GetValueOrDefault(type.Value) is { } state
+        && state.Class.IndexOf(field) is >= 0 and int index && state.Cells[index] is { HasChanged: true };
+
     /// <summary>Whether this object has the fields of a class that could have its own.</summary>
     protected virtual bool Owns(Type type) => true;
 
@@ -201,11 +205,9 @@ internal abstract unsafe class StaticFields
 
         for (int index = 0; index < own.Fields.Length; index++)
         {
-            if (own.IsSetByTest(index))
-            {
-                (FieldInfo field, Array cell) = (own.Fields[index], Find(own.Fields[index])!);
-                RunShared(() => cell.SetValue(field.GetValue(null), 0));
-            }
+            object?[]? assigned = null;
+            RunShared(() => assigned = own.FindAssigned(index));
+            (assigned is null ? null : Find(own.Fields[index]))?.SetValue(assigned![0], 0);
         }
 
         Array.ForEach(own.IsOfUser ? state.Cells : [], static cell => cell?.KeepAsInitial());
