@@ -1,3 +1,4 @@
+using System.IO.Pipes;
 using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
@@ -9,7 +10,7 @@ using SimGraph.HostedPrograms.Oracle;
 
 namespace SimGraph.Tests.Interception.Conformance;
 
-/// <summary>Programs that use sockets on the loopback address.</summary>
+/// <summary>Programs that use pipes, and sockets within their computer.</summary>
 internal static class NetworkPrograms
 {
     private static IPEndPoint AnyPort => new(IPAddress.Loopback, 0);
@@ -109,6 +110,60 @@ internal static class NetworkPrograms
         given.Client.SafeHandle.SetHandleAsInvalid();
         owner.Dispose();
         notes.Note(await peer.ReceiveAsync(new byte[1]));
+    }
+
+    public static async Task PipesAsync(Transcript notes)
+    {
+        await using (var reader = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.None, bufferSize: 5000))
+        {
+            nint number = reader.ClientSafePipeHandle.DangerousGetHandle();
+            reader.ClientSafePipeHandle.SetHandleAsInvalid();
+            await using (var writer = new AnonymousPipeClientStream(PipeDirection.Out, $"{number}"))
+            {
+                notes.Note((reader.InBufferSize >= 8192, writer.OutBufferSize == reader.InBufferSize));
+                await writer.WriteAsync(new byte[3]);
+            }
+
+            notes.Note((await reader.ReadAsync(new byte[5]), await reader.ReadAsync(new byte[5])));
+        }
+
+        string name = notes.PathOf("pipe");
+        await using var early = new NamedPipeClientStream(name);
+        await notes.TryAsync(() => early.ConnectAsync(timeout: 1));
+        await using (var server = new NamedPipeServerStream(name))
+        {
+            notes.Try(() => new NamedPipeServerStream(name).Dispose());
+            await Task.WhenAll(server.WaitForConnectionAsync(), early.ConnectAsync());
+            server.Disconnect();
+            notes.Note((early.ReadByte(), File.Exists(name)));
+            notes.Try(() => early.WriteByte(1));
+        }
+
+        notes.Note(File.Exists(name));
+    }
+
+    public static async Task HttpOverUnixSocketAsync(Transcript notes)
+    {
+        var address = new UnixDomainSocketEndPoint(notes.PathOf("http"));
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        builder.WebHost.UseUrls($"http://unix:{address}");
+        await using WebApplication app = builder.Build();
+        app.MapGet("/", static () => "hello");
+        await app.StartAsync();
+        using var client = new HttpClient(new SocketsHttpHandler
+        {
+            UseProxy = false,
+            ConnectCallback = async (_, token) =>
+            {
+                Socket socket = Connection.Create(isUnix: true);
+                await socket.ConnectAsync(address, token);
+                return new NetworkStream(socket, ownsSocket: true);
+            },
+        });
+        notes.Note(await client.GetStringAsync(new Uri("http://localhost/")));
+        await app.StopAsync();
+        notes.Note(File.Exists($"{address}"));
     }
 
     public static async Task HttpAsync(Transcript notes)

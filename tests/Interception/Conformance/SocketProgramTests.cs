@@ -14,6 +14,12 @@ public sealed class SocketProgramTests : IDisposable
     [Fact]
     public Task Only_the_owner_of_a_handle_closes_it() => CompareAsync(NetworkPrograms.HandlesAsync);
 
+    [Fact]
+    public Task Pipes_open_and_close() => CompareAsync(NetworkPrograms.PipesAsync);
+
+    [Fact]
+    public Task Kestrel_serves_a_Unix_socket() => CompareAsync(NetworkPrograms.HttpOverUnixSocketAsync);
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private async Task CompareAsync(Func<Transcript, Task> program)
