@@ -61,7 +61,7 @@ internal static class BufferDetours
             case SafeSocketHandle socket when !InterceptedRun.IsSimulated(socket) && stream is { CanWrite: true }:
                 SimulatedSocket.Of(socket);
                 break;
-            case SafePipeHandle when stream is { CanWrite: true }:
+            case SafePipeHandle when !InterceptedRun.IsSimulated(handle) && stream is { CanWrite: true }:
                 throw Run.Refuse("writes to a pipe that was opened outside the run");
         }
     }

@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Native.Sockets;
 /// <summary>Copies socket addresses from and to the memory of a program.</summary>
 internal static class AddressArguments
 {
-    private const int FamilyBytes = 2, V4Bytes = 16, V6BytesMin = 24, UnixBytesMax = 110, BytesMax = 128;
+    private const int FamilyBytes = 2, BytesMax = 128;
 
     /// <summary>Returns an errno if the address does not suit the socket, or 0.</summary>
     public static int Read(SystemCall call, HostedSocket socket, long source, int length, out byte[] address, bool mayBeUnspecified = false)
@@ -18,15 +18,7 @@ internal static class AddressArguments
         }
 
         address = call.Thread.Read(source, length);
-        int family = BitConverter.ToUInt16(address);
-        return (socket, family) switch
-        {
-            (_, 0) when mayBeUnspecified => 0,
-            (UnixSocket, _) => family == SocketAddress.FamilyUnix && length <= UnixBytesMax ? 0 : ErrorNumber.InvalidArgument,
-            (UdpSocket, SocketAddress.FamilyV4) when length >= V4Bytes => 0,
-            _ when length < (socket.IsV6 ? V6BytesMin : V4Bytes) => ErrorNumber.InvalidArgument,
-            _ => family == (socket.IsV6 ? SocketAddress.FamilyV6 : SocketAddress.FamilyV4) ? 0 : ErrorNumber.FamilyNotSupported,
-        };
+        return mayBeUnspecified && address is [0, 0, ..] ? 0 : SocketAddress.Check(socket, address);
     }
 
     /// <summary>Writes as much of the address as fits, and replaces the length with the full one. Returns the result of the call.</summary>
