@@ -7,6 +7,7 @@ using SimGraph.Hosting.Guest.Runtime.Files;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
 using SimGraph.Posix;
+using SimGraph.Posix.Libraries;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
 using SimGraph.Posix;
+using SimGraph.Posix.Libraries;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
 using SimGraph.Hosting.Patching;
 using SimGraph.Posix;
+using SimGraph.Posix.Libraries;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 

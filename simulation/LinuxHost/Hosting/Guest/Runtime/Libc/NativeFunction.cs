@@ -1,3 +1,5 @@
+using SimGraph.Posix.Libraries;
+
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 
 /// <summary>Returns the result of a call, or sets <paramref name="real"/> to pass it to the real C library.</summary>

@@ -1,3 +1,5 @@
+using SimGraph.Posix.Libraries;
+
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 
 /// <summary>Which native functions are simulated, and which may reach the real library. Any other call ends the run.</summary>
@@ -21,7 +23,7 @@ internal static class NativeLibraries
         .. LibcFiles.Functions.Select(static function => (C, function)),
         .. LibcNames.Functions.Select(static function => (C, function)),
         .. LibcProcess.Functions.Select(static function => (C, function)),
-        .. TsavoriteDevice.Functions.Select(static function => (TsavoriteDevice.Library, function)),
+        .. TsavoriteProcess.Functions.Select(static function => (TsavoriteDevice.Library, function)),
     ];
 
     private static readonly Dictionary<(string Library, string Name), int> Numbers = Simulated

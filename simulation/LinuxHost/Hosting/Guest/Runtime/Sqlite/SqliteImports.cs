@@ -6,6 +6,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Posix;
+using SimGraph.Posix.Libraries;
 
 namespace SimGraph.Hosting.Guest.Runtime.Sqlite;
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace SimGraph.Hosting.Guest.Runtime.Libc;
+namespace SimGraph.Posix.Libraries;
 
 /// <summary>The marshalled arguments of a native call.</summary>
 internal readonly unsafe struct NativeArguments(long* values)
