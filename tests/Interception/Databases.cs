@@ -1,4 +1,6 @@
+using System.Runtime.InteropServices;
 using Microsoft.Data.Sqlite;
+using SQLitePCL;
 
 namespace SimGraph.Tests.Interception;
 
@@ -19,4 +21,10 @@ internal static class Databases
 #pragma warning restore CA2100
         return command.ExecuteScalar();
     }
+
+    public static int Control(sqlite3 connection, int operation, ref int value) => Control(connection, schema: 0, operation, ref value);
+
+    [DllImport("e_sqlite3", EntryPoint = "sqlite3_file_control")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Control(sqlite3 connection, nint schema, int operation, ref int value);
 }

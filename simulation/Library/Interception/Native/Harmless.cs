@@ -22,6 +22,8 @@ internal static class Harmless
         .Concat(Functions[$"[{assembly}]"])
         .Any(known => known == AnyFunction || known == function || $"{known}W" == function || $"SystemNative_{known}" == function);
 
+    public static bool AllowsAll(string library) => Functions[NameOf(library)].Contains(AnyFunction);
+
     private static ILookup<string, string> Read()
     {
         using var text = new StreamReader(typeof(Harmless).Assembly.GetManifestResourceStream("harmless-functions.txt")!);

@@ -1,29 +1,47 @@
-using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using SimGraph.Simulation.Interception.Files;
+using static SimGraph.Simulation.Interception.Native.SqliteCode;
 
 namespace SimGraph.Simulation.Interception.Native;
 
 /// <summary>A file that SQLite has opened, with its locks. Those of a process that has ended do not count.</summary>
-/// <param name="handle">The simulated handle.</param>
-/// <param name="database">What all connections to this file share.</param>
-internal sealed unsafe class SqliteFile(SafeFileHandle handle, SqliteFile.Shared database)
+internal sealed unsafe class SqliteFile
 {
-    public const int Ok = 0, Busy = 5;
-
     private const int SharedLock = 1, ReservedLock = 2, PendingLock = 3, ExclusiveLock = 4;
-    private const int Unlocks = 1, LocksShared = 4;
+    private const int LockState = 1, SizeHint = 5, ChunkSize = 6, PersistLog = 10, MapSize = 18, HasMoved = 20;
+    private const long MapBytesMax = 0x7FFF_0000;
 
-    private readonly SimulatedProcess _process = InterceptedRun.Current.Process;
+    private readonly Shared _shared;
     private int _level;
-    private int _sharedSlots;
-    private int _exclusiveSlots;
-    private bool _usesMemory;
+    private int _chunkBytes;
+    private int _keepsLog;
+    private long _mapBytes;
 
-    public SafeFileHandle Handle => handle;
+    public SqliteFile(int number, string path, SafeFileHandle handle, Shared shared)
+    {
+        (Number, Path, Handle, _shared) = (number, path, handle, shared);
+        shared.Files.Add(this);
+    }
+
+    public int Number { get; }
+
+    public string Path { get; }
+
+    public SafeFileHandle Handle { get; }
+
+    public bool IsReadOnly { get; init; }
+
+    public SimulatedProcess Process { get; } = InterceptedRun.Current.Process;
+
+    public SqliteIndex Index => field ??= new(this);
+
+    /// <summary>The library that holds its mutex for new caches while it calls this file; null once the cache is open.</summary>
+    public SqliteLibrary? OpensCacheOf { get; set; }
 
     public bool IsReserved => _level >= ReservedLock || Others.Any(static other => other._level >= ReservedLock);
 
-    private IEnumerable<SqliteFile> Others => database.Files.Where(other => other != this && other._process.Incarnation.IsAlive);
+    /// <summary>The other users of the same file, even if it has another name by now, or none.</summary>
+    public IEnumerable<SqliteFile> Others => _shared.Files.Where(other => other != this && other.Process.Incarnation.IsAlive);
 
     public int Lock(int level)
     {
@@ -33,67 +51,72 @@ internal sealed unsafe class SqliteFile(SafeFileHandle handle, SqliteFile.Shared
             return level <= _level ? Ok : Busy;
         }
 
+        // A descriptor that can only read cannot take a lock for writing.
+        if (level > SharedLock && IsReadOnly && (level < ExclusiveLock || highest < SharedLock))
+        {
+            return FailedLock;
+        }
+
         // A writer that waits for readers keeps new ones out.
-        _level = level == ExclusiveLock && highest >= SharedLock ? PendingLock : level;
+        _level = level != ExclusiveLock || highest < SharedLock ? level : _level == ReservedLock ? PendingLock : _level;
         return _level == level ? Ok : Busy;
     }
 
     public void Unlock(int level) => _level = Math.Min(_level, level);
 
-    /// <summary>Returns a region of the index of the write-ahead log; 0 if it does not exist.</summary>
-    public nint Map(int region, int size, bool extends)
+    public void Truncate(long length) => RandomAccess.SetLength(Handle, InChunks(length));
+
+    /// <summary>Answers <c>sqlite3_file_control</c>, which SQLite also calls itself.</summary>
+    public int Control(int operation, void* value)
     {
-        // The first user must find no index, so that it recovers the log.
-        if (!_usesMemory && !Others.Any(static other => other._usesMemory))
+        switch (operation)
         {
-            database.Regions.Clear();
+            case LockState:
+                *(int*)value = _level;
+                break;
+            case SizeHint when _chunkBytes > 0 && InChunks(*(long*)value) > RandomAccess.GetLength(Handle):
+                Truncate(*(long*)value);
+                break;
+            case ChunkSize:
+                _chunkBytes = *(int*)value;
+                break;
+            case PersistLog:
+                _ = *(int*)value < 0 ? *(int*)value = _keepsLog : _keepsLog = Math.Sign(*(int*)value);
+                break;
+            case MapSize:
+                (*(long*)value, _mapBytes) = (_mapBytes, *(long*)value < 0 ? _mapBytes : Math.Min(*(long*)value, MapBytesMax));
+                break;
+            case HasMoved:
+                *(int*)value = FileCalls.StatusOf(Path)?.Number == NativeFiles.NodeOf(Handle) ? 0 : 1;
+                break;
+            default:
+                return operation == SizeHint ? Ok : NotFound;
         }
 
-        _usesMemory = true;
-        while (extends && database.Regions.Count <= region)
-        {
-            database.Regions.Add(GC.AllocateArray<byte>(size, pinned: true));
-            database.Kept.Add(database.Regions[^1]);
-        }
-
-        return region < database.Regions.Count ? Marshal.UnsafeAddrOfPinnedArrayElement(database.Regions[region], 0) : 0;
-    }
-
-    public int LockSlots(int first, int count, int flags)
-    {
-        int slots = ((1 << count) - 1) << first;
-        if ((flags & Unlocks) != 0)
-        {
-            (_sharedSlots, _exclusiveSlots) = (_sharedSlots & ~slots, _exclusiveSlots & ~slots);
-            return Ok;
-        }
-
-        bool isShared = (flags & LocksShared) != 0;
-        if (Others.Any(other => ((other._exclusiveSlots | (isShared ? 0 : other._sharedSlots)) & slots) != 0))
-        {
-            return Busy;
-        }
-
-        (isShared ? ref _sharedSlots : ref _exclusiveSlots) |= slots;
         return Ok;
     }
 
-    public void Unmap() => (_usesMemory, _sharedSlots, _exclusiveSlots) = (false, 0, 0);
-
     public void Close()
     {
-        database.Files.Remove(this);
-        database.Kept.RemoveAll(_ => database.Files.Count == 0);
-        handle.Dispose();
+        _shared.Files.Remove(this);
+        Handle.Dispose();
     }
 
+    private long InChunks(long length) => _chunkBytes <= 0 ? length : (length + _chunkBytes - 1) / _chunkBytes * _chunkBytes;
+
+    /// <summary>What belongs to a file, and not to one of its names or users.</summary>
     internal sealed class Shared
     {
+        /// <summary>The users of a database.</summary>
         public List<SqliteFile> Files { get; } = [];
 
+        /// <summary>The users of the index of a log.</summary>
+        public List<SqliteIndex> Indexes { get; } = [];
+
+        /// <summary>The memory of that index. It stays, because the connections of a crashed process still point to it.</summary>
         public List<byte[]> Regions { get; } = [];
 
-        /// <summary>The regions to which the connections of crashed processes still point.</summary>
-        public List<byte[]> Kept { get; } = [];
+        /// <summary>How many of the regions are in use.</summary>
+        public int RegionCount { get; set; }
     }
 }

@@ -1,0 +1,76 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using Microsoft.Win32.SafeHandles;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+/// <summary>A native function that a program looks up is simulated, is harmless, or seems to be missing.</summary>
+[LinuxOnly("the functions are those of Linux")]
+public sealed class NativeCallTests
+{
+    [Theory]
+    [InlineData("open", true)]
+    [InlineData("madvise", true)]
+    [InlineData("unlink", false)]
+    [InlineData("posix_fadvise", false)]
+    public void An_optional_function_is_found_only_if_its_calls_change_nothing_real(string function, bool isFound) => Runs.Passing(_ =>
+    {
+        Assert.Equal(isFound, NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), function, out nint address));
+        Assert.Equal(isFound, address != 0);
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public void A_required_function_is_refused_only_if_it_exists()
+    {
+        static Task<nint> Find(string library, string function) =>
+            Task.FromResult(NativeLibrary.GetExport(NativeLibrary.Load(library), function));
+
+        Assert.Equal("nondeterminism.escape", Runs.Failing(static _ => Find("libc.so.6", "unlink")).Name);
+        Assert.Equal("nondeterminism.escape", Runs.Failing(static _ => Find("e_sqlite3", "sqlite3_open")).Name);
+        Runs.Passing(static _ => Task.WhenAll(Find("libc.so.6", "fsync"), Find("libm.so.6", "pow")));
+        Runs.Passing(static _ => Assert.ThrowsAsync<EntryPointNotFoundException>(static () => Find("libc.so.6", "no_such_function")));
+        Runs.Passing(static _ => Assert.ThrowsAsync<DllNotFoundException>(static () => Find("no_such_library", "open")));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_folder_that_is_opened_through_an_address_can_be_flushed(bool flushes) => Runs.Passing(async (world, _) =>
+    {
+        Machine machine = world.AddMachine("server", new MachineOptions());
+        machine.Disk.Faults = new() { PowerLoss = PowerLossPolicy.LosesAll };
+        var done = new TaskCompletionSource();
+        machine.Boot((_, stop) =>
+        {
+            using (var file = new SafeFileHandle(Open("/old", flags: 0x41), ownsHandle: true))
+            {
+                RandomAccess.FlushToDisk(file);
+            }
+
+            Assert.Equal((-1, 2), (Open("/missing", flags: 0), Marshal.GetLastSystemError()));
+            File.Move("/old", "/new");
+            using var folder = new SafeFileHandle(Open("/", flags: 0), ownsHandle: true);
+            (flushes ? RandomAccess.FlushToDisk : (Action<SafeFileHandle>?)null)?.Invoke(folder);
+            done.SetResult();
+            return Task.Delay(Timeout.Infinite, stop);
+        });
+        await done.Task;
+        machine.PowerLoss();
+        (bool Old, bool New) names = default;
+        await machine.Boot((_, _) => Task.FromResult(names = (File.Exists("/old"), File.Exists("/new")))).Exited;
+        Assert.Equal((!flushes, flushes), names);
+    });
+
+    private static unsafe int Open(string path, int flags)
+    {
+        Assert.True(NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "open", out nint open));
+        fixed (byte* name = Encoding.UTF8.GetBytes($"{path}\0"))
+        {
+            return ((delegate* unmanaged<byte*, int, int, int>)open)(name, flags, 0x1A4);
+        }
+    }
+}
