@@ -6,25 +6,42 @@ using Xunit;
 
 namespace SimGraph.Tests.Packages;
 
-/// <summary>A server of Garnet that loses power between the increments of a client.</summary>
+/// <summary>A server of Garnet that goes down between the increments of a client. Its log has the default device and sizes.</summary>
 public sealed class GarnetTests
 {
+    private const string Lost = "acknowledged increments are lost";
+
+    // The default device opens its files with O_DIRECT, but without O_DSYNC, and never flushes them.
+    private static readonly ExpectedFailure Bug = new("scenario.TrueException", Lost);
+
     [Fact]
-    public void Acknowledged_increments_survive_a_power_loss() => PackageTest.Passes("Garnet", static async (world, _) =>
+    public void Acknowledged_increments_survive_a_crash() => PackageTest.Passes(static async (world, _) =>
     {
         Machine server = world.AddMachine("server", new MachineOptions());
         server.Boot(static (_, stop) => RunServerAsync([], stop));
         Assert.Equal((1, 2, 3), await IncrementAsync());
-        server.PowerLoss();
+        server.Crash();
 
-        // By default Garnet stores nothing, so the count begins again. The log has the default device and sizes.
+        // By default Garnet stores nothing, so the count begins again.
+        await CountAcrossAsync(server, server.Crash);
+    });
+
+    [Fact]
+    public void A_power_loss_destroys_acknowledged_increments() => PackageTest.Finds(Bug, static (world, _) =>
+    {
+        Machine server = world.AddMachine("server", new MachineOptions());
+        return CountAcrossAsync(server, server.PowerLoss);
+    });
+
+    private static async Task CountAcrossAsync(Machine server, Action fail)
+    {
         server.Boot(static (_, stop) => RunServerAsync(["--aof", "--aof-commit-wait", "--recover"], stop));
         Assert.Equal((1, 2, 3), await IncrementAsync());
-        server.PowerLoss();
+        fail();
         server.Restart();
-        Assert.Equal((4, 5, 6), await IncrementAsync());
+        Assert.True(await IncrementAsync() == (4, 5, 6), Lost);
         await server.StopAsync(TimeSpan.FromSeconds(60));
-    });
+    }
 
     private static async Task RunServerAsync(string[] options, CancellationToken stop)
     {

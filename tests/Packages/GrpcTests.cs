@@ -16,7 +16,7 @@ namespace SimGraph.Tests.Packages;
 public sealed class GrpcTests
 {
     [Fact]
-    public void A_channel_gets_right_answers_and_recovers_from_the_faults() => PackageTest.Passes("gRPC", static async (world, harness) =>
+    public void A_channel_gets_right_answers_and_recovers_from_the_faults() => PackageTest.Passes(static async (world, harness) =>
     {
         List<(string Request, string Response)> calls = [];
         Machine server = world.AddMachine("server", new MachineOptions());

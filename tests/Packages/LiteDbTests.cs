@@ -12,7 +12,7 @@ public sealed class LiteDbTests
     private static readonly ExpectedFailure Bug = new("scenario.TrueException", Lost);
 
     [Fact]
-    public void A_power_loss_destroys_documents() => PackageTest.Finds("LiteDB", Bug, static async (world, _) =>
+    public void A_power_loss_destroys_documents() => PackageTest.Finds(Bug, static async (world, _) =>
     {
         Machine server = world.AddMachine("server", new MachineOptions());
         Assert.Null(await DamageOfAsync(server, server.Crash));

@@ -12,7 +12,7 @@ namespace SimGraph.Tests.Packages;
 public sealed class LuceneTests
 {
     [Fact]
-    public void Committed_documents_are_found_after_a_power_loss() => PackageTest.Passes("Lucene.NET", static async (world, _) =>
+    public void Committed_documents_are_found_after_a_power_loss() => PackageTest.Passes(static async (world, _) =>
     {
         List<string> committed = [];
         Machine server = world.AddMachine("server", new MachineOptions());

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Packages;
 public sealed class MassTransitTests
 {
     [Fact]
-    public void A_bus_answers_requests_and_stops() => PackageTest.Stops("MassTransit", static _ => CreateHost(), new()
+    public void A_bus_answers_requests_and_stops() => PackageTest.Stops(static _ => CreateHost(), new()
     {
         Call = static (host, token) => RequestAsync(host.Services, token),
         RunTime = TimeSpan.FromSeconds(2),

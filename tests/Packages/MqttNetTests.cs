@@ -14,7 +14,7 @@ public sealed class MqttNetTests
     private const string Topic = "readings";
 
     [Fact]
-    public void Readings_arrive_in_order_and_again_after_the_faults() => PackageTest.Passes("MQTTnet", static async (world, harness) =>
+    public void Readings_arrive_in_order_and_again_after_the_faults() => PackageTest.Passes(static async (world, harness) =>
     {
         // The broker does not wait for the thread of its monitor, which ends after its current sleep.
         world.Accept("thread of MQTTnet.Server.Internal.MqttServerKeepAliveMonitor.Start*");

@@ -10,7 +10,7 @@ public sealed class NLogTests
     private const string LogFile = "/logs/server.log";
 
     [Fact]
-    public void A_written_line_is_in_the_file_and_the_log_stops() => PackageTest.Stops("NLog", static _ => CreateLog(), new()
+    public void A_written_line_is_in_the_file_and_the_log_stops() => PackageTest.Stops(static _ => CreateLog(), new()
     {
         Call = static (log, token) => WriteAsync(log, token),
         RunTime = TimeSpan.FromSeconds(2),

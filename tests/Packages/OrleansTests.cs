@@ -22,7 +22,6 @@ public sealed class OrleansTests
 {
     [Fact]
     public void Each_grain_has_one_activation_after_the_faults() => PackageTest.Passes(
-        "Orleans",
         static async (world, harness) =>
         {
             // A silo that is stopped during its start leaves its loops and sockets.

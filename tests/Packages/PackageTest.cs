@@ -22,23 +22,18 @@ internal static class PackageTest
         || TestVariables.Read(Environment.GetEnvironmentVariable) is { Seed: not null } or { Recording: not null };
 
     /// <summary>Requires that every seed passes.</summary>
-    public static void Passes(string package, Func<World, IPlatform, Task> scenario, [CallerMemberName] string test = "") =>
-        Check(package, ScenarioOf(() => SimulationTest.Run(scenario, test: test)), Seeds, bug: null, test);
+    public static void Passes(Func<World, IPlatform, Task> scenario, [CallerMemberName] string test = "") =>
+        Check(ScenarioOf(() => SimulationTest.Run(scenario, test: test)), Seeds, bug: null, test);
 
     /// <summary>Requires that some seed shows a bug of the package, and that none fails otherwise.</summary>
-    public static void Finds(
-        string package, ExpectedFailure bug, Func<World, IPlatform, Task> scenario, [CallerMemberName] string test = "") =>
-        Check(package, ScenarioOf(() => SimulationTest.Run(scenario, test: test)), Seeds, bug, test);
+    public static void Finds(ExpectedFailure bug, Func<World, IPlatform, Task> scenario, [CallerMemberName] string test = "") =>
+        Check(ScenarioOf(() => SimulationTest.Run(scenario, test: test)), Seeds, bug, test);
 
     /// <summary>Judges the plans of a <see cref="StopTest"/> like <see cref="Passes"/>, or with a bug like <see cref="Finds"/>.</summary>
     public static void Stops<T>(
-        string package,
-        Func<IPlatform, T> create,
-        StopTestOptions<T> options,
-        ExpectedFailure? bug = null,
-        [CallerMemberName] string test = "")
+        Func<IPlatform, T> create, StopTestOptions<T> options, ExpectedFailure? bug = null, [CallerMemberName] string test = "")
         where T : notnull =>
-        Check(package, ScenarioOf(() => StopTest.Run(create, options, test)), Seeds * PlansPerSeed, bug, test);
+        Check(ScenarioOf(() => StopTest.Run(create, options, test)), Seeds * PlansPerSeed, bug, test);
 
     private static IScenario ScenarioOf(Action entryPoint)
     {
@@ -47,23 +42,21 @@ internal static class PackageTest
         return scenario!;
     }
 
-    private static void Check(string package, IScenario scenario, int seeds, ExpectedFailure? bug, string test)
+    private static void Check(IScenario scenario, int seeds, ExpectedFailure? bug, string test)
     {
-        KnownFailures.Entry? known = KnownFailures.Of(package);
-        if ((bug is null && known is null) || IsRunSelected)
+        if (bug is null || IsRunSelected)
         {
             // A new process compiles .NET and the package again, which costs more than the default seeds do.
             SimulationTest.Run(scenario, options: new() { Seeds = seeds, RepeatsInNewProcess = Seeds > DefaultSeeds }, test: test);
             return;
         }
 
-        CheckEachSeed(scenario, seeds, bug, known?.Failure);
-        Assert.SkipWhen(known is not null, $"{known}");
+        CheckEachSeed(scenario, seeds, bug);
     }
 
     // SimulationTest ends soon after the first failure, so an expected one would hide the later seeds. These runs have no sweeps, and
     // no new process repeats them.
-    private static void CheckEachSeed(IScenario scenario, int seeds, ExpectedFailure? bug, ExpectedFailure? known)
+    private static void CheckEachSeed(IScenario scenario, int seeds, ExpectedFailure bug)
     {
         List<string> problems = [];
         List<KeyValuePair<string, long>> counters = [];
@@ -71,19 +64,12 @@ internal static class PackageTest
         foreach (int seed in Enumerable.Range(1, seeds))
         {
             Violation[] found = ViolationsOf(scenario, (ulong)seed, counters);
-            bool IsBug(Violation violation) => bug?.Matches(violation) == true;
-
-            hasFoundBug |= found.Any(IsBug);
-            if (known is not null && !found.Any(known.Matches))
-            {
-                problems.Add($"Seed {seed} no longer ends in {known}. Update {nameof(KnownFailures)}.");
-            }
-
-            problems.AddRange(found.Where(violation => !IsBug(violation) && known?.Matches(violation) != true)
+            hasFoundBug |= found.Any(bug.Matches);
+            problems.AddRange(found.Where(violation => !bug.Matches(violation))
                 .Select(violation => $"{TestVariables.SeedName}={seed} ends in {violation.Name}: {violation.Message}"));
         }
 
-        if (bug is not null && !hasFoundBug)
+        if (!hasFoundBug)
         {
             problems.Add($"No seed ends in {bug}.");
         }

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Packages;
 public sealed class QuartzTests
 {
     [Fact]
-    public void A_scheduler_runs_jobs_on_time_and_stops() => PackageTest.Stops("Quartz", static _ => CreateHost(), new()
+    public void A_scheduler_runs_jobs_on_time_and_stops() => PackageTest.Stops(static _ => CreateHost(), new()
     {
         Call = static (host, token) => ScheduleAsync(host.Services, token),
         RunTime = TimeSpan.FromSeconds(2),

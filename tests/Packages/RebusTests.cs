@@ -15,7 +15,7 @@ public sealed class RebusTests
     private static readonly ExpectedFailure Bug = new("scenario.TrueException", Lost);
 
     [Fact]
-    public void A_power_loss_destroys_sent_messages() => PackageTest.Finds("Rebus", Bug, static async (world, _) =>
+    public void A_power_loss_destroys_sent_messages() => PackageTest.Finds(Bug, static async (world, _) =>
     {
         Machine server = world.AddMachine("server", new MachineOptions());
         Assert.Empty(await LostByAsync(server, "crash", server.Crash));

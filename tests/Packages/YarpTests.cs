@@ -16,7 +16,6 @@ public sealed class YarpTests
 
     [Fact]
     public void A_proxy_forwards_requests_but_its_health_check_outlives_it() => PackageTest.Stops(
-        "YARP",
         static _ => CreateProxy(),
         new()
         {
