@@ -89,8 +89,9 @@ internal sealed class SqliteIndex(SqliteFile database)
             return SqliteCode.Ok;
         }
 
+        // A connection cannot upgrade its own lock either.
         bool isShared = (flags & LocksShared) != 0;
-        if (_opening.File.Indexes.Exists(other => other != this && (other._opening == _opening || IsOfOtherProcess(other))
+        if (_opening.File.Indexes.Exists(other => (other._opening == _opening || IsOfOtherProcess(other))
             && ((other._exclusiveSlots | (isShared ? 0 : other._sharedSlots)) & slots) != 0))
         {
             return SqliteCode.Busy;
