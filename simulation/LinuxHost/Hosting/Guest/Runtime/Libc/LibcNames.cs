@@ -3,6 +3,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
 using SimGraph.Posix;
 using SimGraph.Posix.Files;
+using SimGraph.Posix.Libraries;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
