@@ -108,14 +108,12 @@ public sealed class DurabilityTests
     [Fact]
     public void A_crash_ends_the_transaction_of_its_process() => Runs.Passing(static async (world, _) =>
     {
-        const string Shared = "rows;Mode=Memory;Cache=Shared";
-        await using SqliteConnection own = Databases.Open(Shared);
-        own.Execute("CREATE TABLE t(x)");
         Machine machine = world.AddMachine("server", new MachineOptions());
         var written = new TaskCompletionSource();
         machine.Boot(async (_, stop) =>
         {
-            await using SqliteConnection db = Databases.Open(Shared);
+            await using SqliteConnection db = Databases.Open("/rows.db");
+            db.Execute("CREATE TABLE t(x)");
             await using var command = new SqliteCommand("INSERT INTO t VALUES (1)", db);
             command.Transaction = (SqliteTransaction)await db.BeginTransactionAsync(stop);
             await command.ExecuteNonQueryAsync(stop);
@@ -124,7 +122,12 @@ public sealed class DurabilityTests
         });
         await written.Task;
         machine.Crash();
-        Assert.Equal(0L, own.Execute("SELECT COUNT(*) FROM t"));
+        await machine.Boot(static (_, _) =>
+        {
+            using SqliteConnection db = Databases.Open("/rows.db");
+            Assert.Equal(1L, db.Execute("INSERT INTO t VALUES (2); SELECT COUNT(*) FROM t"));
+            return Task.CompletedTask;
+        }).Exited;
     });
 
     [Fact]

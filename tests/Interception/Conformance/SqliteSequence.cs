@@ -149,6 +149,8 @@ internal sealed class SqliteSequence : Sequence
             ("MoveOver", () => File.Move($"{Folder}/copy", Database, overwrite: true)),
             ("CopyAway", () => File.Copy(Database, $"{Folder}/copy", overwrite: true)),
             ("CopyOver", () => File.Copy($"{Folder}/copy", Database, overwrite: true)),
+            ("Link", () => File.CreateSymbolicLink($"{Folder}/new", "db")),
+            ("HardLink", () => File.CreateHardLink($"{Folder}/new", Database)),
             ("OpenAlone", () => File.OpenHandle(Database, share: FileShare.None).Dispose()));
         Do(name, string.Empty, change);
     }

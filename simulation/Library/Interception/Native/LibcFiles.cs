@@ -58,24 +58,6 @@ internal static unsafe class LibcFiles
         return -1;
     }
 
-    // A run knows a file by its handle, so the new handle gets a number of its own. It owns nothing real.
-    [Detour("Microsoft.Win32.SafeHandles.SafeFileHandle", ".ctor")]
-    private static void Wrap(SafeFileHandle handle, ref nint descriptor, ref bool ownsHandle)
-    {
-        if (Run.HandleOf(descriptor) is { } first && Run.Process.Part<Descriptors>().Contains(descriptor)
-            && Run.Find(first) is OpenedFile open)
-        {
-            nint own = 0;
-            Run.AddHandle(open, number =>
-            {
-                own = number;
-                return handle;
-            });
-            open.File.References += ownsHandle ? 0 : 1;
-            (descriptor, ownsHandle) = (own, false);
-        }
-    }
-
     private static bool IsSimulated(object? descriptor) => Run.HandleOf(Marshalling.NumberOf(descriptor)) is SafeFileHandle;
 
     private static int OpenOnWindows(string? path, NativeArguments arguments) =>
@@ -103,12 +85,7 @@ internal static unsafe class LibcFiles
             : Number(() => NativeFiles.Open(path, flags & known, mode));
     }
 
-    private static int Number(Func<SafeFileHandle> open) => Try(() =>
-    {
-        nint descriptor = open().DangerousGetHandle();
-        Run.Process.Part<Descriptors>().Add(descriptor);
-        return (int)descriptor;
-    });
+    private static int Number(Func<SafeFileHandle> open) => Try(() => (int)open().DangerousGetHandle());
 
     private static int Use(int descriptor, bool closes) => Try(() =>
     {
@@ -151,7 +128,4 @@ internal static unsafe class LibcFiles
 
     [UnmanagedCallersOnly]
     private static int CloseByAddress(int descriptor) => Guard(() => Use(descriptor, closes: true));
-
-    /// <summary>The numbers that <c>open</c> has returned to a process.</summary>
-    private sealed class Descriptors : HashSet<nint>;
 }

@@ -222,4 +222,7 @@ internal sealed class Baton(InterceptedRun run)
 
 /// <summary>Ends a thread that is still blocked when its run is over.</summary>
 #pragma warning disable CA1032, CA1064 // No other code creates or catches it.
-internal sealed class RunEndedException() : Exception("the run is over");
+internal sealed class RunEndedException() : Exception("the run is over")
+{
+    public bool PassesNativeCode { get; } = Native.NativeFrames.AreOnStack();
+}

@@ -51,4 +51,10 @@ internal enum Hook
 
     /// <summary><c>object (string function, object[] arguments, RuntimeTypeHandle result)</c>: simulates that call.</summary>
     AnswerNative,
+
+    /// <summary><c>void ()</c>: a real call of SQLite has ended.</summary>
+    LeaveSqlite,
+
+    /// <summary><c>bool ()</c>: whether the run of this thread is over, and is ending its threads.</summary>
+    HasRunEnded,
 }

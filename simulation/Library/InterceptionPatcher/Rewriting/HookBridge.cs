@@ -125,7 +125,8 @@ internal sealed class HookBridge
         {
             Hook.FindField => [new ByReferenceType(types.Byte), TypeHandle, types.String, types.Int64],
             Hook.DivertInitializer => [types.Boolean, TypeHandle],
-            Hook.IsInRun => [types.Boolean],
+            Hook.IsInRun or Hook.HasRunEnded => [types.Boolean],
+            Hook.LeaveSqlite => [types.Void],
             Hook.NoteCall => [types.Void, types.Object, TypeHandle, types.String],
             Hook.Create or Hook.Write => [types.Void, types.Object],
             Hook.ShiftThreadId => [types.Int32, types.Int32],

@@ -59,53 +59,68 @@ internal sealed class NativeGuards(HookBridge bridge)
     {
         string function = real.PInvokeInfo.EntryPoint;
         Instruction native = Create(OpCodes.Nop);
-        TypeReference? result = call.ReturnType.MetadataType == MetadataType.Void ? null : BoxOf(call.ReturnType);
-        Instruction[] ask =
-        [
+        HookBridge.Append(call, [
             Create(OpCodes.Ldtoken, call.DeclaringType), Create(OpCodes.Ldstr, real.PInvokeInfo.Module.Name),
-                Create(OpCodes.Ldstr, function),
-            .. call.HasParameters ? Load(call.Parameters[0]) : [Create(OpCodes.Ldnull)], bridge.Call(Hook.CallNative),
-        ];
-
-        // The run answers only functions that return a number or a handle. For others, it ends in CallNative, or lets the call happen.
-        if (result is null)
+            Create(OpCodes.Ldstr, function), .. call.HasParameters ? Load(call, call.Parameters[0]) : [Create(OpCodes.Ldnull)],
+            bridge.Call(Hook.CallNative), Create(OpCodes.Brfalse, native), .. Answer(call, function)]);
+        Instruction[] invoke = [native, .. call.Parameters.Select(static one => Create(OpCodes.Ldarg, one)), Create(OpCodes.Call, real)];
+        if (function.StartsWith("sqlite3_", StringComparison.Ordinal))
         {
-            Array.ForEach([.. ask, Create(OpCodes.Pop)], call.Body.Instructions.Add);
+            AppendWithExit(call, invoke);
         }
         else
         {
-            HookBridge.Append(call, [.. ask, Create(OpCodes.Brfalse, native), .. Answer(call, function, result)]);
+            HookBridge.Append(call, invoke);
         }
-
-        HookBridge.Append(call, [native, .. call.Parameters.Select(static one => Create(OpCodes.Ldarg, one)), Create(OpCodes.Call, real)]);
     }
 
-    private List<Instruction> Answer(MethodDefinition call, string function, TypeReference result)
+    // A thread can wait inside SQLite, so the run must know when it has left: try { invoke } finally { LeaveSqlite(); }
+    private void AppendWithExit(MethodDefinition call, Instruction[] invoke)
     {
-        var arguments = new VariableDefinition(new ArrayType(_types.Object));
-        call.Body.Variables.Add(arguments);
-        List<Instruction> code =
-            [Create(OpCodes.Ldc_I4, call.Parameters.Count), Create(OpCodes.Newarr, _types.Object), Create(OpCodes.Stloc, arguments)];
-        Instruction[] Element(ParameterDefinition one) => [Create(OpCodes.Ldloc, arguments), Create(OpCodes.Ldc_I4, one.Index)];
-        code.AddRange(call.Parameters.SelectMany(one => (Instruction[])[.. Element(one), .. Load(one), Create(OpCodes.Stelem_Ref)]));
-        code.AddRange(Create(OpCodes.Ldstr, function), Create(OpCodes.Ldloc, arguments), Create(OpCodes.Ldtoken, result),
-            bridge.Call(Hook.AnswerNative));
+        VariableDefinition[] result = call.ReturnType.MetadataType == MetadataType.Void ? [] : [new(call.ReturnType)];
+        Array.ForEach(result, call.Body.Variables.Add);
+        (Instruction exit, Instruction end) = (bridge.Call(Hook.LeaveSqlite), Create(OpCodes.Nop));
+        HookBridge.Append(call, [
+            .. invoke, .. result.Select(static one => Create(OpCodes.Stloc, one)), Create(OpCodes.Leave, end),
+            exit, Create(OpCodes.Endfinally), end, .. result.Select(static one => Create(OpCodes.Ldloc, one))]);
+        call.Body.ExceptionHandlers.Add(
+            new(ExceptionHandlerType.Finally) { TryStart = invoke[0], TryEnd = exit, HandlerStart = exit, HandlerEnd = end });
+    }
 
-        // An output parameter receives an address.
-        foreach (ParameterDefinition output in call.Parameters.Where(static one => one.ParameterType.FullName == "System.IntPtr&"))
+    private List<Instruction> Answer(MethodDefinition call, string function)
+    {
+        bool isVoid = call.ReturnType.MetadataType == MetadataType.Void;
+        TypeReference? result = isVoid ? _types.Void : BoxOf(call.ReturnType);
+        List<Instruction> code =
+            [Create(OpCodes.Ldstr, function), Create(OpCodes.Ldc_I4, call.Parameters.Count), Create(OpCodes.Newarr, _types.Object)];
+        foreach (ParameterDefinition one in call.Parameters)
         {
-            code.AddRange([Create(OpCodes.Ldarg, output), .. Element(output), Create(OpCodes.Ldelem_Ref)]);
-            code.AddRange(Create(OpCodes.Unbox_Any, _types.IntPtr), Create(OpCodes.Stind_I));
+            code.AddRange([Create(OpCodes.Dup), Create(OpCodes.Ldc_I4, one.Index), .. Load(call, one), Create(OpCodes.Stelem_Ref)]);
         }
 
-        return [.. code, Create(OpCodes.Unbox_Any, result)];
+        // The run answers only with nothing, a number or a handle. It refuses any other result, and then does not return.
+        code.AddRange(Create(OpCodes.Ldtoken, result ?? _types.Object), bridge.Call(Hook.AnswerNative));
+        return [.. code, isVoid ? Create(OpCodes.Pop) : result is null ? Create(OpCodes.Throw) : Create(OpCodes.Unbox_Any, result)];
     }
 
     // Other structs may not be boxable, and no simulated function needs them.
-    private TypeReference? BoxOf(TypeReference type) => type.IsPointer ? _types.IntPtr
-        : type.IsPrimitive || type is { IsValueType: false, IsByReference: false, IsFunctionPointer: false } and not IModifierType
+    private TypeReference? BoxOf(TypeReference type) => type.IsPointer || type.IsFunctionPointer ? _types.IntPtr
+        : type.IsPrimitive || type is { IsValueType: false, IsByReference: false } and not IModifierType
             || type is TypeDefinition { IsEnum: true } ? type : null;
 
-    private Instruction[] Load(ParameterDefinition parameter) => BoxOf(parameter.ParameterType) is not { } box ? [Create(OpCodes.Ldnull)]
-        : [Create(OpCodes.Ldarg, parameter), Create(OpCodes.Box, box)];
+    private Instruction[] Load(MethodDefinition call, ParameterDefinition parameter)
+    {
+        // A reference to a number is passed as its address.
+        if (parameter.ParameterType is ByReferenceType { ElementType.IsPrimitive: true } reference)
+        {
+            var pinned = new VariableDefinition(new PinnedType(reference));
+            call.Body.Variables.Add(pinned);
+            call.Body.InitLocals = true;
+            return [Create(OpCodes.Ldarg, parameter), Create(OpCodes.Stloc, pinned), Create(OpCodes.Ldloc, pinned), Create(OpCodes.Conv_I),
+                Create(OpCodes.Box, _types.IntPtr)];
+        }
+
+        return BoxOf(parameter.ParameterType) is { } box ? [Create(OpCodes.Ldarg, parameter), Create(OpCodes.Box, box)]
+            : [Create(OpCodes.Ldnull)];
+    }
 }
