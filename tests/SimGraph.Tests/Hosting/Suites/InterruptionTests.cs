@@ -2,6 +2,7 @@ using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Session.Schedules;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Simulation.Kernel.Threads;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -67,7 +67,7 @@ public sealed record Scheduling
     /// <summary>A depth-first search cannot cover the schedules of whole programs.</summary>
     internal static IReadOnlyList<string> Strategies { get; } = [.. StrategyCatalog.Names.Except([StrategyCatalog.DepthFirst])];
 
-    /// <summary>See <see cref="Guest.Runtime.Threads.PoolSize.IsLowOnMemory"/>. Only runs of tests have it.</summary>
+    /// <summary>See <see cref="Simulation.Kernel.Threads.PoolSize.IsLowOnMemory"/>. Only runs of tests have it.</summary>
     [JsonInclude]
     internal bool IsLowOnMemory { get; init; }
 

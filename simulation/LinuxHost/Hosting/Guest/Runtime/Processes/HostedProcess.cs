@@ -17,6 +17,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Threads;
 
 // A hosted process owns its threads, work items, timers and open descriptors. To the simulator it is an ordinary machine program written
 // against IPlatform. However it ends, none of its code runs again: its threads stay parked and their continuations are never scheduled.

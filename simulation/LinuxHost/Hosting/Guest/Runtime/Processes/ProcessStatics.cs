@@ -7,6 +7,7 @@ using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel.Threads;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 

@@ -24,7 +24,7 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);
         Set(CoreStateStubs.ArrayPool, (delegate*<object, object?>)&ArrayPoolOf);
         Set(CoreStateStubs.LockObject, (delegate*<object?, object?>)&LockObjectOf);
-        Set(CoreStateStubs.OpenMutex, (delegate*<object?, int, int, object?>)&NamedMutexes.Answer);
+        Set(CoreStateStubs.OpenMutex, (delegate*<object?, int, int, object?>)&MutexCalls.Answer);
         Set(CoreStateStubs.UseType, (delegate*<object?, bool>)&UsedStatics.UseType);
         Set(CoreStateStubs.UseInstance, (delegate*<object?, bool>)&UsedStatics.UseInstance);
         Set(CoreStateStubs.UseModule, (delegate*<object?, bool>)&UsedStatics.UseModule);

@@ -14,7 +14,7 @@ internal static class PoolCalls
         ThreadCall.CompletedWork => pool.Completed & int.MaxValue,
         ThreadCall.GetMinThreads => Select(pool.Size.Min, number),
         ThreadCall.GetMaxThreads => Select(pool.Size.Max, number),
-        ThreadCall.GetAvailableThreads => Select((Math.Max(0, pool.Size.Max.Workers - pool.Busy), pool.Size.Max.Ports), number),
+        ThreadCall.GetAvailableThreads => Select(pool.Available, number),
         ThreadCall.SetMinThreads => Adjust(pool, pool.Size.TrySetMin(number, (int)subject!)),
         ThreadCall.SetMaxThreads => Adjust(pool, pool.Size.TrySetMax(number, (int)subject!)),
         ThreadCall.BeginBlocking => self.Work is null ? 0 : CountBlocked(pool, 1),

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace SimGraph.Hosting.Guest.Runtime.Threads;
+namespace SimGraph.Simulation.Kernel.Threads;
 
 /// <summary>Reads the settings of the calling process that the runtime applies to its thread pool.</summary>
 internal static class PoolSettings

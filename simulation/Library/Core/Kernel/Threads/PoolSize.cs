@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Guest.Runtime.Threads;
+namespace SimGraph.Simulation.Kernel.Threads;
 
 /// <summary>
 /// Decides how many work items of a process may run at once, by the rules of the runtime's thread pool. Threads that block in
