@@ -11,59 +11,15 @@ namespace SimGraph.Simulation.Interception.Threads;
 /// <summary>Runs the continuation of an await inside the call that completes its task, as a server does.</summary>
 internal sealed class InlineContinuations(World world, TaskTracker tasks)
 {
-    public const string OfRuntimeAsync = "System.Runtime.CompilerServices.RuntimeAsyncTaskContinuation";
-
-    private static readonly FieldInfo FlagsField = RuntimeMembers.Field(RuntimeMembers.Type(OfRuntimeAsync), "Flags");
-    private static readonly int OnThreadPool = (int)Enum.Parse(FlagsField.FieldType, "ContinueOnThreadPool");
     private static readonly Type InContext = RuntimeMembers.Type("System.Threading.Tasks.SynchronizationContextAwaitTaskContinuation");
     private static readonly FieldInfo ContextField = RuntimeMembers.Field(InContext, "m_syncContext");
     private static readonly FieldInfo ActionField = RuntimeMembers.Field(InContext, "m_action");
 
-    /// <summary>Runs the continuation of <c>ConfigureAwait(false)</c>: an action, or the box of a state machine.</summary>
-    public bool TryRun(object continuation)
+    /// <param name="owner">The simulated task whose code it is.</param>
+    /// <param name="continuation">An action, or the task of an async method.</param>
+    public static void RunAs(SimulatedTask owner, object continuation)
     {
-        Task? resumed = TaskInternals.TaskResumedBy(continuation);
-        return (resumed is null || !(tasks.IsOfEndedProcess(resumed) || tasks.IsOfOutside(resumed)))
-            && TryRunAs((resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current, continuation);
-    }
-
-    /// <summary>Runs the continuation of <c>ConfigureAwait(false)</c> in a runtime-async method, as most methods of .NET are.</summary>
-    public bool TryRunRuntimeTask(object continuation)
-    {
-        int flags = (int)FlagsField.GetValue(continuation)!;
-        if ((flags & OnThreadPool) == 0)
-        {
-            return false;
-        }
-
-        // .NET uses the object again for a later await, so it clears the flag before it resumes the method.
-        FlagsField.SetValue(continuation, flags & ~OnThreadPool);
-        if (TryRun(TaskInternals.TaskResumedBy(continuation)!))
-        {
-            return true;
-        }
-
-        FlagsField.SetValue(continuation, flags);
-        return false;
-    }
-
-    /// <summary>Runs the continuation of a plain await. The simulator's own methods rely on being queued, so they are left out.</summary>
-    public bool TryRunInContext(object wrapper) =>
-        ContextField.GetValue(wrapper) is SimulatedTask owner && owner != world.Scheduler.Current
-        && ActionField.GetValue(wrapper) is Action action
-        && CallSites.IsOwn(TaskInternals.StateMachineOf(TaskInternals.TaskResumedBy(action))?.GetType())
-        && TryRunAs(owner, action);
-
-    // Processes share no thread, even if a scenario lets them share a task.
-    private bool TryRunAs(SimulatedTask? owner, object continuation)
-    {
-        bool isInSameProcess = owner is { Incarnation.IsAlive: true } && owner.Incarnation == world.Scheduler.Current?.Incarnation;
-        if (!isInSameProcess || owner is { HasEnded: true, MayBeOutlived: false } || TaskScheduler.Current != TaskScheduler.Default)
-        {
-            return false;
-        }
-
-        using (owner!.Enter())
+        using (owner.Enter())
         {
             if (continuation is Action action)
             {
@@ -74,7 +30,35 @@ internal sealed class InlineContinuations(World world, TaskTracker tasks)
                 LocalPoolQueue.Execute(continuation);
             }
         }
+    }
 
-        return true;
+    /// <summary>Runs the continuation of <c>ConfigureAwait(false)</c>: an action, or the box of a state machine.</summary>
+    public bool TryRun(object continuation) => TryRunAs(FindOwner(TaskInternals.TaskResumedBy(continuation)), continuation);
+
+    /// <summary>Runs the continuation of a plain await. The simulator's own methods rely on being queued, so they are left out.</summary>
+    public bool TryRunInContext(object wrapper) =>
+        ContextField.GetValue(wrapper) is SimulatedTask owner && owner != world.Scheduler.Current
+        && ActionField.GetValue(wrapper) is Action action
+        && CallSites.IsOwn(TaskInternals.StateMachineOf(TaskInternals.TaskResumedBy(action))?.GetType())
+        && MayRunAs(owner) && TryRunAs(owner, action);
+
+    /// <summary>Returns the simulated task as which a method continues after <c>ConfigureAwait(false)</c>; null if it is queued.</summary>
+    /// <param name="resumed">The task of the method; null if that is unknown.</param>
+    public SimulatedTask? FindOwner(Task? resumed) =>
+        (resumed is null || !(tasks.IsOfEndedProcess(resumed) || tasks.IsOfOutside(resumed)))
+        && ((resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current) is { } owner && MayRunAs(owner) ? owner : null;
+
+    /// <summary>Whether code of a simulated task may run now. Processes share no thread, even if they share a task.</summary>
+    public bool MayRunAs(SimulatedTask owner) => owner.Incarnation.IsAlive && owner.Incarnation == world.Scheduler.Current?.Incarnation
+        && owner is not { HasEnded: true, MayBeOutlived: false } && TaskScheduler.Current == TaskScheduler.Default;
+
+    private static bool TryRunAs(SimulatedTask? owner, object continuation)
+    {
+        if (owner is not null)
+        {
+            RunAs(owner, continuation);
+        }
+
+        return owner is not null;
     }
 }

@@ -45,10 +45,6 @@ internal static class PoolDetours
     private static bool Resume(object continuation, bool mayRunInline) =>
         Run.World.IsUnwinding || (mayRunInline && Run.Continuations.TryRun(continuation));
 
-    [Detour(InlineContinuations.OfRuntimeAsync, "QueueIfNecessary")]
-    private static bool ResumeRuntimeTask(object continuation, bool mayRunInline, out bool result) =>
-        result = Run.World.IsUnwinding || (mayRunInline && Run.Continuations.TryRunRuntimeTask(continuation));
-
     [Detour($"{Tasks}.SynchronizationContextAwaitTaskContinuation", "Run")]
     private static bool ResumeInContext(object continuation, Task completed, bool mayRunInline) =>
         Run.World.IsUnwinding || (mayRunInline && Run.Continuations.TryRunInContext(continuation));
