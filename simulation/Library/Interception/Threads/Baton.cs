@@ -21,6 +21,9 @@ internal sealed class Baton(InterceptedRun run)
     // The first is the thread of the test.
     private readonly List<RunThread> _live = [];
     private readonly Stack<RunThread> _spare = [];
+
+    // By their real IDs. The entries keep the ended threads reachable, so the runtime gives those IDs to no other.
+    private readonly Dictionary<int, RunThread> _all = [];
     private Func<SchedulerEnd>? _loop;
     private ExecutionContext? _context;
     private RunThread? _holder;
@@ -31,9 +34,14 @@ internal sealed class Baton(InterceptedRun run)
     /// <summary>Returns the thread that has the baton. The first call registers the thread of the test.</summary>
     public RunThread EnsureSelf() => _holder ??= Add(new RunThread(Thread.CurrentThread));
 
-    public IReadOnlyList<RunThread> Live => _live;
-
     private World World => run.World;
+
+    /// <summary>Returns the thread of this run that has a real ID, even if it has ended; null if there is none.</summary>
+    public RunThread? Find(int id)
+    {
+        EnsureSelf();
+        return _all.GetValueOrDefault(id);
+    }
 
     public SchedulerEnd Drive(Func<SchedulerEnd> loop)
     {
@@ -67,7 +75,15 @@ internal sealed class Baton(InterceptedRun run)
         SwitchTo((RunThread)thread!);
     }
 
-    /// <summary>Runs a function on a parked thread. Only a thread itself knows its stack, and which locks it holds.</summary>
+    /// <summary>Is the body of a step after which another worker continues the loop of the scheduler.</summary>
+    public void ChangeWorker()
+    {
+        (RunThread self, RunThread next, World.Scheduler.Current) = (EnsureSelf(), TakeSpare(), null);
+        _spare.Push(self);
+        SwitchTo(next);
+    }
+
+    /// <summary>Runs a function on a parked thread. Only a thread itself knows its stack, and can take a mutex.</summary>
     public T Ask<T>(RunThread thread, Func<T> question)
     {
         using var real = new RealScope();
@@ -84,11 +100,11 @@ internal sealed class Baton(InterceptedRun run)
         return answer;
     }
 
-    /// <summary>Adds a thread that the code is about to start.</summary>
-    public RunThread Adopt(Thread thread)
+    /// <summary>Adds a thread that a process is about to start.</summary>
+    public RunThread Adopt(Thread thread, RunThreadKind kind, Incarnation starter)
     {
         EnsureSelf();
-        return Add(new RunThread(thread) { IsOfProgram = true });
+        return Add(new RunThread(thread) { Kind = kind, Starter = starter });
     }
 
     /// <summary>Is the whole life of a thread other than that of the test.</summary>
@@ -104,8 +120,6 @@ internal sealed class Baton(InterceptedRun run)
                 RunUntilEnd(() => ExecutionContext.Run(context ?? _context!, static action => ((Action)action!)(), body));
                 self.HasEnded = true;
                 self.Locks.Forget();
-                run.Waits.NoteSignal();
-                run.Waits.Poll();
             }
 
             World.Tasks.Leave();
@@ -138,7 +152,7 @@ internal sealed class Baton(InterceptedRun run)
         }
 
         World.ExtraWork += WorkOfThread;
-        _live.Add(thread);
+        _live.Add(_all[thread.Thread.ManagedThreadId] = thread);
         return thread;
     }
 
@@ -195,9 +209,13 @@ internal sealed class Baton(InterceptedRun run)
         }
 
         // A thread outlives its last step for a moment, which IsAlive must not show.
-        _ended?.Thread.Join();
-        _ended?.Signal.Dispose();
-        _ended = null;
+        if (_ended is { } ended)
+        {
+            ended.Thread.Join();
+            ended.Signal.Dispose();
+            _ended = null;
+            run.Waits.Handles.NoteEndOfThread();
+        }
     }
 
     // This runs on the thread of the test, which may itself be in the middle of a step.

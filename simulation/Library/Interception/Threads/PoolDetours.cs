@@ -12,34 +12,20 @@ internal static class PoolDetours
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
-    // The last of these would give a long-running task a thread of its own.
     [Replaces($"{Threading}.ThreadPoolWorkQueue", "Enqueue")]
-    [Replaces($"{Threading}.ThreadPoolWorkQueue", "EnqueueAtHighPriority")]
-    [Replaces($"{Tasks}.ThreadPoolTaskScheduler", "QueueTask")]
-    private static void Queue(object queue, object item)
-    {
-        InterceptedRun run = Run;
-        run.World.Watchdog?.Interrupt();
-        Task? resumed = TaskInternals.TaskResumedBy(item);
-        if (run.World.IsUnwinding)
-        {
-            return;
-        }
+    private static void Enqueue(object queue, object item, bool isGlobal) => Queue(item, isGlobal, isLongRunning: false);
 
-        if (resumed is not null && run.World.Tasks!.IsOfOutside(resumed))
-        {
-            // The run has woken an ordinary method, such as the reader of a log that all tests share. It must keep real time.
-            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-            ThreadPool.UnsafeQueueUserWorkItem(LocalPoolQueue.Execute, item, preferLocal: false);
-        }
-        else
-        {
-            run.Pool.Schedule(item, resumed);
-        }
-    }
+    [Replaces($"{Threading}.ThreadPoolWorkQueue", "EnqueueAtHighPriority")]
+    private static void EnqueueUrgent(object queue, object item) => Queue(item, isGlobal: true, isLongRunning: false);
+
+    [Replaces($"{Tasks}.ThreadPoolTaskScheduler", "QueueTask")]
+    private static void QueueTask(object scheduler, Task task) => Queue(
+        task,
+        task.CreationOptions.HasFlag(TaskCreationOptions.PreferFairness),
+        task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning));
 
     [Replaces($"{Threading}.ThreadPool", "TryPopCustomWorkItem")]
-    private static bool TakeBack(object item) => Run.Pool.TryTakeBack((Task)item);
+    private static bool TakeBack(object item) => ProcessPool.Current.TryTakeBack(item, Run.Baton.EnsureSelf());
 
     [Detour($"{Tasks}.AwaitTaskContinuation", "RunOrScheduleAction")]
     private static bool Resume(object continuation, bool mayRunInline) =>
@@ -87,13 +73,44 @@ internal static class PoolDetours
         }
     }
 
-    // The real pool serves the other tests. It must not change, nor replace a thread that only seems to be blocked.
-    [Replaces($"{Threading}.ThreadPool", "SetMinThreads")]
-    [Replaces($"{Threading}.ThreadPool", "SetMaxThreads")]
-    private static bool Resize() => true;
+    private static void Queue(object item, bool isGlobal, bool isLongRunning)
+    {
+        InterceptedRun run = Run;
+        run.World.Watchdog?.Interrupt();
+        Task? resumed = TaskInternals.TaskResumedBy(item);
+        if (run.World.IsUnwinding)
+        {
+            return;
+        }
 
-    [Replaces($"{Threading}.ThreadPool", "NotifyThreadBlocked")]
-    private static bool NoteBlocked() => false;
+        if (resumed is not null && run.World.Tasks!.IsOfOutside(resumed))
+        {
+            // The run has woken an ordinary method, such as the reader of a log that all tests share. It must keep real time.
+            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+            ThreadPool.UnsafeQueueUserWorkItem(LocalPoolQueue.Execute, item, preferLocal: false);
+            return;
+        }
+
+        if (run.Pool.Assign(item, resumed) is not { Incarnation.IsAlive: true } owner)
+        {
+            return;
+        }
+
+        if (isLongRunning)
+        {
+            ThreadDetours.StartLongRunning(owner, item);
+            return;
+        }
+
+        // The owner may be of another process than the caller.
+        ProcessPool pool;
+        using (owner.Enter())
+        {
+            pool = ProcessPool.Current;
+        }
+
+        pool.Queue(owner, item, !isGlobal && run.Baton.EnsureSelf() is { Kind: RunThreadKind.Worker } worker ? worker : null);
+    }
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     private static extern bool TryExecuteTask(TaskScheduler scheduler, Task task);

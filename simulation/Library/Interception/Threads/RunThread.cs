@@ -10,13 +10,21 @@ internal sealed class RunThread(Thread thread)
     /// <summary>Is set when the thread gets the baton, or a question.</summary>
     public AutoResetEvent Signal { get; } = new(initialState: false);
 
-    /// <summary>Whether the code has started it.</summary>
-    public bool IsOfProgram { get; init; }
+    public RunThreadKind Kind { get; init; }
+
+    /// <summary>The process that has started it; null for a worker.</summary>
+    public Incarnation? Starter { get; init; }
 
     public bool HasEnded { get; set; }
 
     /// <summary>The process whose code is blocked on it; null if none is.</summary>
     public Incarnation? Process { get; set; }
+
+    /// <summary>Whether it belongs to a process that has ended.</summary>
+    public bool IsOfEndedProcess => (Process ?? Starter) is { IsAlive: false };
+
+    /// <summary>Whether it would continue now if it were woken.</summary>
+    public bool CanRun => Process is null or { IsAlive: true, IsStarving: false, Machine.IsPaused: false };
 
     /// <summary>The task that resumes it; null unless it waits to be woken.</summary>
     public SimulatedTask? Waiter { get; set; }
@@ -24,21 +32,29 @@ internal sealed class RunThread(Thread thread)
     /// <summary>The subject of its wait, for reports.</summary>
     public string? WaitsFor { get; set; }
 
+    /// <summary>The lock for which it waits without a time limit.</summary>
     public Lock? AwaitedLock { get; set; }
-
-    /// <summary>The thread that held <see cref="AwaitedLock"/> at the last attempt; null if the wait has a time limit.</summary>
-    public RunThread? LockHolder { get; set; }
 
     /// <summary>Whether native code has called it, such as SQLite for a function. An exception must not pass that code.</summary>
     public bool IsInCallback { get; set; }
 
+    /// <summary>Whether it is in a wait that <c>Thread.Interrupt</c> ends.</summary>
+    public bool IsInterruptible { get; set; }
+
+    /// <summary>Whether an interrupt is pending.</summary>
     public bool IsInterrupted { get; set; }
+
+    /// <summary>Whether the pending interrupt has ended its current wait, so that a later signal is no longer for this thread.</summary>
+    public bool IsWokenByInterrupt { get; set; }
+
+    /// <summary>The name that the code has given to a worker. The real thread may be that of the test, which keeps its own.</summary>
+    public string? WorkerName { get; set; }
 
     public HeldLocks Locks => field ??= new();
 
     /// <summary>The turn in which it has last continued after a preemption.</summary>
     public long ResumedIn { get; set; } = -1;
 
-    /// <summary>Its pauses in a busy wait since it has last waited for anything else.</summary>
-    public int Pauses { get; set; }
+    /// <summary>How long its busy wait has lasted since it has last waited for anything else.</summary>
+    public (int Pauses, long Yields) BusyWait { get; set; }
 }

@@ -6,14 +6,23 @@ namespace SimGraph.Simulation.Interception.Threads;
 /// <summary>Lets the threads of a run wait in virtual time.</summary>
 internal sealed class ThreadWaits(InterceptedRun run)
 {
+    public const string BusyLoop = "another thread, in a busy loop";
+
     private const int PauseDoublingsMax = 10;
+
+    // A yield takes 1 µs more after this many, and one that switches threads counts as many. The simulation of a loop that yields until
+    // a distant event thus costs about the square root of that time.
+    private const int YieldsPerMicrosecond = 10_000, YieldsOfSwitch = 1000;
 
     private static readonly Func<bool> Never = static () => false;
 
     private readonly List<(RunThread Thread, Func<bool> IsWoken)> _polled = [];
 
-    /// <summary>Counts the signals of wait handles, so that a waiter need not ask the system after each step.</summary>
-    public long Signals { get; private set; }
+    public LockWaiters Locks { get; } = new(run);
+
+    public PulseWaiters Pulses { get; } = new(run);
+
+    public HandleWaiters Handles { get; } = new(run);
 
     /// <summary>Whether the calling thread may let others run at a call that does not ask to wait.</summary>
     public bool CanPause =>
@@ -22,8 +31,6 @@ internal sealed class ThreadWaits(InterceptedRun run)
     private Baton Baton => run.Baton;
 
     private Scheduler Scheduler => run.World.Scheduler;
-
-    public void NoteSignal() => Signals++;
 
     /// <summary>Blocks the calling thread until an attempt succeeds. Returns false if the time is over first.</summary>
     /// <param name="subject">What it waits for, such as "a lock".</param>
@@ -36,7 +43,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
     public bool Wait(string subject, TimeSpan timeout, Func<bool> attempt, Func<bool>? isWoken = null, bool isInterruptible = true)
     {
         RunThread self = Baton.EnsureSelf();
-        Check(self, isInterruptible);
+        Check(isInterruptible);
         bool isDone = attempt(), hasExpired = timeout == TimeSpan.Zero;
         if (isDone || hasExpired)
         {
@@ -45,25 +52,31 @@ internal sealed class ThreadWaits(InterceptedRun run)
 
         Scheduler.Invariants?.ThrowIfChecking();
         Incarnation process = run.Process.Incarnation;
-        LedgerEntry? entry = self.IsOfProgram ? null : Enter(self, "of the pool");
+
+        // The other threads are work of a task, which has an entry only while it is blocked.
+        LedgerEntry? entry = self.Kind == RunThreadKind.Started ? null
+            : Enter(self, self.Kind == RunThreadKind.Worker ? "of the pool" : "of a long-running task");
         using SimulatedTimer? timer = timeout < TimeSpan.Zero ? null
             : new(process, _ => Expire(), state: null) { IsHousekeeping = static () => true };
         timer?.Change(timeout, Timeout.InfiniteTimeSpan);
-        (self.WaitsFor, self.Pauses) = (subject, 0);
+        (self.WaitsFor, self.IsInterruptible, self.BusyWait) = (subject, isInterruptible, default);
         try
         {
             while (!isDone && !hasExpired)
             {
                 Park(self, process, isWoken);
-                Check(self, isInterruptible);
+
+                // An interrupt that has come after the end of the wait is for the next one.
+                Check(self.IsWokenByInterrupt);
                 isDone = attempt();
+                Check(isInterruptible && !isDone && !hasExpired);
             }
 
             return isDone;
         }
         finally
         {
-            self.WaitsFor = null;
+            (self.WaitsFor, self.IsInterruptible, self.IsWokenByInterrupt) = (null, false, false);
             if (entry is not null)
             {
                 process.Ledger.Remove(entry);
@@ -82,19 +95,62 @@ internal sealed class ThreadWaits(InterceptedRun run)
     /// <summary>Lets others run during a busy wait. The pauses grow from 1 µs to 1 ms, so that time passes.</summary>
     public void Pause()
     {
-        if (run.World.PreemptsThreads && !run.World.IsUnwinding && run.Stalls.TryYield())
+        if (!TryYieldToPreempted())
+        {
+            (int pauses, long yields) = Baton.EnsureSelf().BusyWait;
+            PauseFor(1 << Math.Min(pauses, PauseDoublingsMax));
+            Baton.EnsureSelf().BusyWait = (pauses + 1, yields);
+        }
+    }
+
+    /// <summary>Offers the processor to others. That takes about 1 µs, because the caller may be working rather than waiting.</summary>
+    public void Yield()
+    {
+        if (TryYieldToPreempted())
         {
             return;
         }
 
-        // The program has not chosen this wait, so it is no pause between the attempts of a retry.
-        StandingRules? rules = run.Process.Incarnation.Rules;
-        CallSeries? series = rules?.CallBegins();
-        int pauses = Baton.EnsureSelf().Pauses;
-        Wait("another thread, in a busy loop", TimeSpan.FromMicroseconds(1 << Math.Min(pauses, PauseDoublingsMax)), Never,
-            isInterruptible: false);
-        Baton.EnsureSelf().Pauses = pauses + 1;
-        rules?.Continue(series);
+        (int pauses, long yields) = Baton.EnsureSelf().BusyWait;
+        long microseconds = Math.Min(1 + (yields / YieldsPerMicrosecond), 1 << PauseDoublingsMax);
+        long ticks = microseconds * TimeSpan.TicksPerMicrosecond;
+        Poll();
+
+        // The scheduler checks the limits of the run, so it gets a turn now and then.
+        bool switches = !CanPause || Scheduler.HasReady || run.Stalls.HasAny || Scheduler.HasEventWithin(ticks)
+            || yields % YieldsOfSwitch == YieldsOfSwitch - 1;
+        if (switches)
+        {
+            PauseFor(microseconds);
+        }
+        else
+        {
+            Scheduler.Elapse(ticks);
+        }
+
+        Baton.EnsureSelf().BusyWait = (pauses, yields + 1 + (switches ? YieldsOfSwitch : 0));
+    }
+
+    public void Interrupt(RunThread thread)
+    {
+        // A wait whose condition already holds has ended before the interrupt.
+        Poll();
+        thread.IsInterrupted = true;
+        if (thread is { IsInterruptible: true, Waiter: not null })
+        {
+            thread.IsWokenByInterrupt = true;
+            Wake(thread);
+        }
+    }
+
+    /// <summary>Acts on a pending interrupt, as every call that may wait does first.</summary>
+    public void ThrowIfInterrupted()
+    {
+        if (Baton.EnsureSelf() is { IsInterrupted: true } self)
+        {
+            self.IsInterrupted = false;
+            throw new ThreadInterruptedException();
+        }
     }
 
     /// <summary>Parks the calling thread until it is woken, or the condition holds. It waits for nothing, so no ledger has it.</summary>
@@ -102,7 +158,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
     {
         RunThread self = Baton.EnsureSelf();
         Park(self, run.Process.Incarnation, isOver);
-        Check(self, isInterruptible: false);
+        Check(isInterruptible: false);
     }
 
     /// <summary>Stops the calling thread for the rest of the run. It never returns, but a caller may <c>throw</c> its result.</summary>
@@ -141,7 +197,14 @@ internal sealed class ThreadWaits(InterceptedRun run)
     /// <summary>Wakes the threads whose conditions hold.</summary>
     public void Poll()
     {
-        for (int i = 0; i < _polled.Count && !run.World.IsUnwinding; i++)
+        if (run.World.IsUnwinding)
+        {
+            return;
+        }
+
+        Handles.Poll();
+        Locks.Poll();
+        for (int i = 0; i < _polled.Count; i++)
         {
             (RunThread thread, Func<bool> isWoken) = _polled[i];
             if (thread.Waiter is not { Incarnation.IsAlive: true } || isWoken())
@@ -168,18 +231,28 @@ internal sealed class ThreadWaits(InterceptedRun run)
     public string Describe(RunThread thread) => thread.WaitsFor is not { } subject || thread.HasEnded ? "can run"
         : $"waits for {subject}{(Baton.Ask(thread, static () => OutsideCall.Find().Place) is { } place ? $" at {place}" : string.Empty)}";
 
-    private void Check(RunThread self, bool isInterruptible)
+    private void Check(bool isInterruptible)
     {
         if (run.World.IsUnwinding)
         {
             throw new RunEndedException();
         }
 
-        if (isInterruptible && self.IsInterrupted)
+        if (isInterruptible)
         {
-            self.IsInterrupted = false;
-            throw new ThreadInterruptedException();
+            ThrowIfInterrupted();
         }
+    }
+
+    private bool TryYieldToPreempted() => run.World.PreemptsThreads && !run.World.IsUnwinding && run.Stalls.TryYield();
+
+    // The program has not chosen this wait, so it is no pause between the attempts of a retry.
+    private void PauseFor(long microseconds)
+    {
+        StandingRules? rules = run.Process.Incarnation.Rules;
+        CallSeries? series = rules?.CallBegins();
+        Wait(BusyLoop, TimeSpan.FromMicroseconds(microseconds), Never, isInterruptible: false);
+        rules?.Continue(series);
     }
 
     private void Park(RunThread self, Incarnation process, Func<bool>? isWoken)
@@ -190,13 +263,16 @@ internal sealed class ThreadWaits(InterceptedRun run)
         if (isWoken is not null)
         {
             _polled.Add((self, isWoken));
-            Scheduler.AfterTurn ??= Poll;
         }
 
+        Scheduler.AfterTurn ??= Poll;
         Poll();
         Scheduler.Current = null;
         Baton.Park();
         (Scheduler.Current, self.Process) = (current, null);
-        _polled.RemoveAll(one => one.Thread == self);
+        if (isWoken is not null)
+        {
+            _polled.RemoveAll(one => one.Thread == self);
+        }
     }
 }

@@ -1,5 +1,3 @@
-// Events, semaphores and mutexes are the real ones, and are only ever asked with a time limit of zero.
-
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -8,12 +6,10 @@ namespace SimGraph.Simulation.Interception.Threads;
 /// <summary>Lets the threads of a run wait for a <see cref="WaitHandle"/>.</summary>
 internal static class WaitHandleDetours
 {
-    private const string HandleType = "System.Threading.WaitHandle";
-    private const string EventType = "System.Threading.EventWaitHandle", SemaphoreType = "System.Threading.Semaphore";
-    private const string MutexType = "System.Threading.Mutex";
+    private const string HandleType = "System.Threading.WaitHandle", EventType = "System.Threading.EventWaitHandle";
     private const int HandlesMax = 64;
 
-    private static InterceptedRun Run => InterceptedRun.Current;
+    private static ThreadWaits Waits => InterceptedRun.Current.Waits;
 
     // The runtime's own waits are trivial ones.
     [Detour(HandleType, "WaitOneNoCheck")]
@@ -29,104 +25,51 @@ internal static class WaitHandleDetours
     private static bool Wait(ReadOnlySpan<WaitHandle> handles, bool needsAll, int milliseconds, out int result)
     {
         // .NET rejects the bad arguments.
-        (WaitHandle[] all, int index) = (handles.ToArray(), result = WaitHandle.WaitTimeout);
-        bool IsOpen() => Array.TrueForAll(all, static handle => handle is { SafeWaitHandle: { IsClosed: false, IsInvalid: false } });
-        if (all.Length is 0 or > HandlesMax || milliseconds is 0 or < Timeout.Infinite || !IsOpen())
+        (WaitHandle[] all, result) = (handles.ToArray(), WaitHandle.WaitTimeout);
+        if (all.Length is 0 or > HandlesMax || milliseconds < Timeout.Infinite || !Array.TrueForAll(all, HandleWaiters.IsOpen)
+            || (needsAll && all.DistinctBy(static one => one.SafeWaitHandle.DangerousGetHandle()).Count() < all.Length))
         {
             return false;
         }
 
-        bool Take()
-        {
-            using var real = new RealScope();
-            index = index != WaitHandle.WaitTimeout || !IsOpen() ? index
-                : !needsAll ? WaitHandle.WaitAny(all, 0) : WaitHandle.WaitAll(all, 0) ? 0 : WaitHandle.WaitTimeout;
-            return index != WaitHandle.WaitTimeout;
-        }
-
-        // A mutex belongs to the thread that takes it, so its waiter tries for itself.
-        ThreadWaits waits = Run.Waits;
-        (long seen, bool hasMutex) = (waits.Signals, Array.Exists(all, static handle => handle is Mutex));
-        waits.Wait(hasMutex ? "a mutex" : "a signal", TimeSpan.FromMilliseconds(milliseconds), Take, () =>
-            seen != (seen = waits.Signals) && (hasMutex || Take()));
-        result = index;
-        return true;
+        Waits.Handles.Poll();
+        Waits.ThrowIfInterrupted();
+        result = milliseconds == 0 ? result : Waits.Handles.Wait(all, needsAll, milliseconds);
+        return milliseconds != 0;
     }
 
-    // The waiters get the previous signal first, as from the system: two calls of Set release two waiters of an AutoResetEvent.
+    // A timer that is disposed has only the SafeWaitHandle of the event that it sets.
     [Detour(EventType, "Set")]
-    [Detour(EventType, "Reset")]
-    [Detour(SemaphoreType, "ReleaseCore")]
-    [Detour(MutexType, "ReleaseMutex")]
-    private static void Signal()
-    {
-        Run.Waits.Poll();
-        Run.Waits.NoteSignal();
-    }
+    [Detour("System.Threading.Semaphore", "ReleaseCore")]
+    [Detour("System.Threading.Mutex", "ReleaseMutex")]
+    private static void Signal(object handle) => Waits.Handles.NoteSignal(handle as SafeWaitHandle ?? ((WaitHandle)handle).SafeWaitHandle);
 
-    [Detour(HandleType, "Dispose", IsExact = true)]
-    private static void Close(WaitHandle handle, bool isDisposing)
-    {
-        Run.Waits.Poll();
-        if (handle is Mutex mutex && Run.Process.Part<NamedMutexes>() is var named && named.NameOf.Remove(mutex, out string? name)
-            && !named.NameOf.ContainsValue(name))
-        {
-            named.Remove(name);
-        }
-    }
+    [Detour(EventType, "Reset")]
+    [Detour(HandleType, "Dispose")]
+    private static void Withdraw() => Waits.Handles.Poll();
 
     [Detour(HandleType, "SignalAndWait")]
     private static bool SignalAndWait(WaitHandle? signalled, WaitHandle? awaited, int milliseconds, out bool result)
     {
         result = false;
-        if (signalled is null || awaited is null || milliseconds < Timeout.Infinite)
+        if (!HandleWaiters.IsOpen(signalled) || !HandleWaiters.IsOpen(awaited) || milliseconds < Timeout.Infinite)
         {
             return false;
         }
 
-        (signalled as EventWaitHandle)?.Set();
-        (signalled as Semaphore)?.Release();
-        (signalled as Mutex)?.ReleaseMutex();
-        result = awaited.WaitOne(milliseconds);
-        return true;
-    }
-
-    // A real name would be shared with all other runs and programs.
-    [Detour(MutexType, "CreateMutexCore")]
-    private static bool CreateMutex(Mutex mutex, bool isOwned, string? name, ValueType options, ref bool isNew)
-    {
-        if (string.IsNullOrEmpty(name))
+        Waits.ThrowIfInterrupted();
+        try
         {
-            return false;
+            (signalled as EventWaitHandle)?.Set();
+            (signalled as Semaphore)?.Release();
+            (signalled as Mutex)?.ReleaseMutex();
+        }
+        catch (SemaphoreFullException full)
+        {
+            throw new InvalidOperationException("The WaitHandle cannot be signaled because it would exceed its maximum count.", full);
         }
 
-        NamedMutexes named = Run.Process.Part<NamedMutexes>();
-        named.NameOf[mutex] = name;
-        isNew = !named.ContainsKey(name);
-        Mutex real = isNew ? named[name] = new Mutex(isOwned) : named[name];
-        mutex.SafeWaitHandle = new SafeWaitHandle(real.SafeWaitHandle.DangerousGetHandle(), ownsHandle: false);
+        result = awaited!.WaitOne(milliseconds);
         return true;
-    }
-
-    [Detour(EventType, "CreateEventCore")]
-    private static void CreateEvent(EventWaitHandle created, bool isSet, EventResetMode mode, string? name) => RefuseName(name);
-
-    [Detour(SemaphoreType, "CreateSemaphoreCore")]
-    private static void CreateSemaphore(Semaphore created, int count, int limit, string? name) => RefuseName(name);
-
-    [Detour(MutexType, "OpenExistingWorker")]
-    [Detour(EventType, "OpenExistingWorker")]
-    [Detour(SemaphoreType, "OpenExistingWorker")]
-    private static void RefuseName(string? name)
-    {
-        if (!string.IsNullOrEmpty(name))
-        {
-            throw Run.Refuse($"uses the handle '{name}' of the real computer");
-        }
-    }
-
-    private sealed class NamedMutexes : Dictionary<string, Mutex>
-    {
-        public Dictionary<Mutex, string> NameOf { get; } = [];
     }
 }

@@ -1,7 +1,7 @@
+using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Leaks;
-using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Interception.Time;
 
@@ -37,6 +37,6 @@ internal sealed class ProcessTimers
     private static void Fire(SimulatedTask owner, object timer)
     {
         RuntimeTimers.MarkQueued(timer);
-        owner.Post(static item => PoolSteps.Execute(item!), timer);
+        ProcessPool.Current.QueueTimer(owner, timer);
     }
 }

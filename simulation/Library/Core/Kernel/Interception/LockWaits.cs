@@ -8,7 +8,7 @@ namespace SimGraph.Simulation.Kernel.Interception;
 internal sealed class LockWaits<TWaiter>
     where TWaiter : class
 {
-    private static readonly TimeSpan OvertakingMax = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan OvertakingMax = TimeSpan.FromMilliseconds(100);
 
     private readonly List<(object Gate, TWaiter Waiter, TimeSpan Since)> _waits = [];
 

@@ -3,19 +3,28 @@ namespace SimGraph.Simulation.Kernel.Tasks;
 /// <summary>Turns the work items of the thread pool into steps of the simulated tasks that own them.</summary>
 internal sealed class PoolSteps(World world, TaskTracker tasks)
 {
-    private readonly HashSet<Task> _takenBack = [];
-
     /// <summary>Runs a work item. The real pool resets the ExecutionContext after each item, so items do not restore it.</summary>
     public static void Execute(object item) =>
         ExecutionContext.Run(ExecutionContext.Capture()!, static state => LocalPoolQueue.Execute(state!), item);
 
+    /// <summary>Makes a work item a step, without the limits of a pool.</summary>
+    public void Schedule(object item, Task? resumed)
+    {
+        if (Assign(item, resumed) is { } owner)
+        {
+            owner.Incarnation.QueuedWork++;
+            owner.Post(Run, item);
+        }
+    }
+
+    /// <summary>Returns the task of which a work item must become a step; null if the item is dropped, or runs as an event.</summary>
     /// <param name="item">The work item.</param>
     /// <param name="resumed">The task whose code it executes; null if that is unknown.</param>
-    public void Schedule(object item, Task? resumed)
+    public SimulatedTask? Assign(object item, Task? resumed)
     {
         if (resumed is not null && tasks.IsOfEndedProcess(resumed))
         {
-            return;
+            return null;
         }
 
         // A combinator or an adapter belongs to whichever tasks await it, so it completes even if the process that has triggered it ends.
@@ -26,7 +35,7 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
         {
             Incarnation? process = (resumed is null ? null : tasks.OwnerOf(resumed)?.Incarnation) ?? world.RunningProcess;
             _ = new Alarm(world, TimeSpan.Zero, () => ExecuteShared(item, process));
-            return;
+            return null;
         }
 
         if (item is Task { Status: TaskStatus.WaitingToRun } started)
@@ -37,12 +46,8 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
 
         // Like Task.Run, ThreadPool.QueueUserWorkItem starts work that belongs to the process.
         owner.MayBeOutlived |= resumed is null && world.IsIntercepted;
-        owner.Incarnation.QueuedWork++;
-        owner.Post(Run, item);
+        return owner;
     }
-
-    /// <summary>Lets code that waits for a queued task run it itself, as a pool thread does. Returns false if it has begun.</summary>
-    public bool TryTakeBack(Task task) => task.Status == TaskStatus.WaitingToRun && tasks.OwnerOf(task) is not null && _takenBack.Add(task);
 
     // The item may run a synchronous continuation, whose work needs a process.
     private static void ExecuteShared(object item, Incarnation? process)
@@ -58,9 +63,6 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
     private void Run(object? item)
     {
         world.RunningProcess!.QueuedWork--;
-        if (item is not Task task || !_takenBack.Remove(task))
-        {
-            Execute(item!);
-        }
+        Execute(item!);
     }
 }

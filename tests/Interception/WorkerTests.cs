@@ -1,0 +1,167 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+/// <summary>Which thread runs a task, and what it costs to let another one run.</summary>
+public sealed class WorkerTests
+{
+    private const int Seeds = 60;
+
+    [ThreadStatic]
+    private static string? _tenant;
+
+    [Fact]
+    public void A_long_running_task_has_a_thread_of_its_own() => Runs.Passing(static async _ =>
+    {
+        using var uses = new ThreadLocal<int>();
+        object gate = new();
+        Task<(int, bool, bool)> StartAsync() => Task.Factory.StartNew(
+            () => (++uses.Value, Thread.CurrentThread.IsThreadPoolThread, Monitor.TryEnter(gate, 100)), TaskCreationOptions.LongRunning);
+        Task<(int, bool, bool)>[] tasks;
+        lock (gate)
+        {
+            Task.WaitAll(tasks = [StartAsync(), StartAsync()]);
+        }
+
+        Assert.All(await Task.WhenAll(tasks), static result => Assert.Equal((1, false, false), result));
+    });
+
+    [Fact]
+    public void A_program_may_end_on_the_thread_of_a_long_running_task() =>
+        Runs.Passing(static async _ => await Task.Factory.StartNew(static () => Thread.Sleep(10), TaskCreationOptions.LongRunning));
+
+    [Fact]
+    public void A_thread_of_the_program_never_runs_the_task_for_which_it_waits() => Runs.Passing(static _ =>
+    {
+        var thread = new Thread(static () => Assert.True(Task.Run(static () => Thread.CurrentThread.IsThreadPoolThread).Result));
+        thread.Start();
+        thread.Join();
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public void A_wait_for_a_task_that_needs_the_lock_of_its_waiter_hangs_in_some_runs() => FailsInSomeRuns("liveness.deadlock", static _ =>
+    {
+        object gate = new();
+        lock (gate)
+        {
+            Task.Run(() => Assert.True(Monitor.TryEnter(gate, Timeout.Infinite))).Wait();
+        }
+
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public void A_thread_static_value_is_lost_across_an_await_in_some_runs() => FailsInSomeRuns("Assert", static async _ =>
+    {
+        _tenant = "a";
+        await Task.Delay(1);
+        Assert.Equal("a", _tenant);
+    });
+
+    [Fact]
+    public void A_lock_across_an_await_fails_with_the_one_change_of_threads_that_it_needs()
+    {
+        string report = Assert.Throws<SimulationFailedException>(static () => SimulationTest.Run(Runs.OnMachine(static async _ =>
+        {
+            object gate = new();
+            await Task.Yield();
+            Monitor.Enter(gate);
+            await Task.Delay(1);
+            Monitor.Exit(gate);
+        }))).Message;
+
+        Assert.Contains(nameof(SynchronizationLockException), report, StringComparison.Ordinal);
+        Assert.Contains("so another thread of the pool continues", report, StringComparison.Ordinal);
+        Assert.DoesNotContain("earlier preemption", report, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_maximum_of_the_pool_holds_back_work_and_timers_of_its_process_only() => Runs.Passing(static async (world, _) =>
+    {
+        static async Task SleepAsync(int? workers, int seconds)
+        {
+            long start = Stopwatch.GetTimestamp();
+            Assert.True(workers is null || ThreadPool.SetMaxThreads(workers.Value, 1));
+            await Task.WhenAll(Enumerable.Range(0, 6).Select(static _ => Task.Run(static () => Thread.Sleep(1000))));
+            Assert.Equal(seconds, (int)Stopwatch.GetElapsedTime(start).TotalSeconds);
+        }
+
+        await Task.WhenAll(
+            world.AddMachine("limited", new()).Boot(static (_, _) => SleepAsync(workers: 2, seconds: 3)).Exited,
+            world.AddMachine("free", new()).Boot(static (_, _) => SleepAsync(workers: null, seconds: 1)).Exited);
+    });
+
+    [Fact]
+    public void A_run_does_not_rename_the_thread_of_its_test()
+    {
+        string? name = Thread.CurrentThread.Name;
+
+        Runs.Passing(static _ => Task.Run(static () => Assert.Equal(Thread.CurrentThread.Name = "mine", Thread.CurrentThread.Name)));
+
+        Assert.Equal(name, Thread.CurrentThread.Name);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_worker_that_polls_a_queue_lets_time_pass(int workers) => Assert.All(Enumerable.Range(1, 4), seed => Runs.Passing(
+        async _ =>
+        {
+            var queue = new ConcurrentQueue<int>();
+            using var stop = new CancellationTokenSource(10);
+            await Task.WhenAll(Enumerable.Range(0, workers).Select(_ => Task.Run(() =>
+            {
+                for (int round = 0; !stop.IsCancellationRequested; round++)
+                {
+                    Assert.False(queue.TryDequeue(out int _) || round > 1_000_000);
+                }
+            })));
+        },
+        (ulong)seed));
+
+    [Theory]
+    [InlineData(1, 50_000)]
+    [InlineData(2, 1_500)]
+    public void A_batch_that_yields_after_each_item_stays_fast(int workers, int items) => Runs.Passing(async _ =>
+    {
+        using var limit = new CancellationTokenSource(500);
+        await Task.WhenAll(Enumerable.Range(0, workers).Select(_ => Task.Run(() =>
+        {
+            for (int item = 0; item < items; item++)
+            {
+                limit.Token.ThrowIfCancellationRequested();
+                Thread.Yield();
+            }
+        })));
+    });
+
+    [Fact]
+    public void A_loop_that_yields_until_a_distant_timer_takes_few_steps()
+    {
+        RunResult result = Runs.Passing(static _ =>
+        {
+            for (Task timer = Task.Delay(10_000); !timer.IsCompleted;)
+            {
+                Thread.Yield();
+            }
+
+            return Task.CompletedTask;
+        });
+
+        Assert.InRange(result.Steps, 0, 1000);
+    }
+
+    private static void FailsInSomeRuns(string name, Func<IPlatform, Task> program)
+    {
+        Violation[] failures = [.. Enumerable.Range(1, Seeds).Select(seed => Runs.Of(program, (ulong)seed).Violation).OfType<Violation>()];
+
+        Assert.InRange(failures.Length, 1, Seeds / 2);
+        Assert.All(failures, failure => Assert.Contains(name, $"{failure.Name} {failure.Message}", StringComparison.Ordinal));
+    }
+}
