@@ -32,6 +32,24 @@ public sealed class RuntimeAsyncTests
     });
 
     [Fact]
+    public void The_caller_of_an_inlined_method_runs_inside_SetResult_too() => Runs.Passing(static _ =>
+    {
+        var signal = new TaskCompletionSource();
+        Task waiter = CallInlinedAsync(signal);
+        signal.SetResult();
+        Assert.True(waiter.IsCompleted);
+        return waiter;
+    });
+
+    [Fact]
+    public void A_forced_yield_is_queued() => Runs.Passing(static _ =>
+    {
+        Task yielding = YieldAsync();
+        Assert.False(yielding.IsCompleted);
+        return yielding;
+    });
+
+    [Fact]
     public void A_caller_in_a_crashed_process_is_not_resumed() => Runs.Passing(static async (world, _) =>
     {
         (TaskCompletionSource signal, Task? waiter) = (new(), null);
@@ -43,6 +61,21 @@ public sealed class RuntimeAsyncTests
         await Task.Delay(1);
         Assert.False(waiter!.IsCompleted);
     });
+
+    [RuntimeAsyncMethodGeneration(true)]
+    private static async Task YieldAsync() => await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+
+    [RuntimeAsyncMethodGeneration(true)]
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static async Task CallInlinedAsync(TaskCompletionSource signal) => await InlinedAsync(signal).ConfigureAwait(false);
+
+    [RuntimeAsyncMethodGeneration(true)]
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static async Task InlinedAsync(TaskCompletionSource signal)
+    {
+        await signal.Task.ConfigureAwait(false);
+        GC.KeepAlive(signal);
+    }
 
     [RuntimeAsyncMethodGeneration(true)]
     private static async Task CallAsync(TaskCompletionSource signal, bool keepsContext, int depth)

@@ -50,6 +50,9 @@ internal sealed class RunThread(Thread thread)
     /// <summary>The name that the code has given to a worker. The real thread may be that of the test, which keeps its own.</summary>
     public string? WorkerName { get; set; }
 
+    /// <summary>Whether an inlined runtime-async method is suspending its caller, only to resume it in the right context.</summary>
+    public bool IsReturning { get; set; }
+
     public HeldLocks Locks => field ??= new();
 
     /// <summary>The turn in which it has last continued after a preemption.</summary>

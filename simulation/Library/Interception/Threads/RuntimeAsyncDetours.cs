@@ -20,12 +20,16 @@ internal static class RuntimeAsyncDetours
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
-    // An inlined method returns to its caller with an await of the completed task.
+    // An inlined method returns to its caller with an await that looks like one with ForceYielding.
+    [Detour($"{Services}.AsyncHelpers", "SwitchToContinuationContext")]
+    private static void ReturnFromInlined() => Run.Baton.EnsureSelf().IsReturning = true;
+
     [Detour($"{Services}.RuntimeAsyncTaskContinuation", "QueueIfNecessary")]
     private static bool ResumeAfterTask(object frame, bool mayRunInline, out bool result)
     {
-        result = Run.World.IsUnwinding;
-        if (result || (!mayRunInline && RuntimeMembers.Read(frame, "Task") != Task.CompletedTask))
+        RunThread self = Run.Baton.EnsureSelf();
+        (result, mayRunInline, self.IsReturning) = (Run.World.IsUnwinding, mayRunInline || self.IsReturning, false);
+        if (result || !mayRunInline)
         {
             return result;
         }
