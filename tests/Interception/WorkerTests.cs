@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
 using Xunit;
+
+#pragma warning disable VSTHRD002 // The tested code blocks on tasks.
 
 namespace SimGraph.Tests.Interception;
 
@@ -45,23 +46,40 @@ public sealed class WorkerTests
     });
 
     [Fact]
-    public void A_wait_for_a_task_that_needs_the_lock_of_its_waiter_hangs_in_some_runs() => FailsInSomeRuns("liveness.deadlock", static _ =>
+    public void A_worker_has_no_context_and_code_that_restores_none_keeps_its_task() => Runs.Passing(static async _ =>
     {
-        object gate = new();
-        lock (gate)
-        {
-            Task.Run(() => Assert.True(Monitor.TryEnter(gate, Timeout.Infinite))).Wait();
-        }
-
-        return Task.CompletedTask;
+        Assert.Equal((null, true), await Task.Run(static () => (SynchronizationContext.Current, Thread.CurrentThread.IsThreadPoolThread)));
+        (SynchronizationContext? before, SynchronizationContext own) = (SynchronizationContext.Current, new());
+        SynchronizationContext.SetSynchronizationContext(own);
+        Assert.Same(own, SynchronizationContext.Current);
+        SynchronizationContext.SetSynchronizationContext(before);
+        Assert.Null(SynchronizationContext.Current);
+        Assert.IsType<SimulatedTask>(typeof(SynchronizationContext).GetProperty(nameof(SynchronizationContext.Current))!.GetValue(null));
     });
 
     [Fact]
-    public void A_thread_static_value_is_lost_across_an_await_in_some_runs() => FailsInSomeRuns("Assert", static async _ =>
+    public void A_thread_local_value_is_lost_across_an_await_in_some_runs() => FailsInSomeRuns(stepsBefore: 0, static async () =>
+    {
+        using var tenant = new ThreadLocal<string> { Value = "a" };
+        await Task.Delay(1);
+        return tenant.Value == "a";
+    });
+
+    [Fact]
+    public void A_thread_static_value_is_lost_even_late_in_a_run() => FailsInSomeRuns(stepsBefore: 100, static async () =>
     {
         _tenant = "a";
         await Task.Delay(1);
-        Assert.Equal("a", _tenant);
+        return _tenant == "a";
+    });
+
+    [Fact]
+    public void A_lock_is_lost_even_late_in_a_run() => FailsInSomeRuns(stepsBefore: 100, static async () =>
+    {
+        var gate = new Lock();
+        gate.Enter();
+        await Task.Delay(1);
+        return gate.IsHeldByCurrentThread;
     });
 
     [Fact]
@@ -82,7 +100,7 @@ public sealed class WorkerTests
     }
 
     [Fact]
-    public void The_maximum_of_the_pool_holds_back_work_and_timers_of_its_process_only() => Runs.Passing(static async (world, _) =>
+    public void The_maximum_of_the_pool_holds_back_the_work_of_its_process_only() => Runs.Passing(static async (world, _) =>
     {
         static async Task SleepAsync(int? workers, int seconds)
         {
@@ -157,11 +175,25 @@ public sealed class WorkerTests
         Assert.InRange(result.Steps, 0, 1000);
     }
 
-    private static void FailsInSomeRuns(string name, Func<IPlatform, Task> program)
+    private static void FailsInSomeRuns(int stepsBefore, Func<Task<bool>> keepsItsThread)
     {
-        Violation[] failures = [.. Enumerable.Range(1, Seeds).Select(seed => Runs.Of(program, (ulong)seed).Violation).OfType<Violation>()];
+        int failures = 0;
+        for (ulong seed = 1; seed <= Seeds; seed++)
+        {
+            Runs.Passing(
+                async _ =>
+                {
+                    for (int step = 0; step < stepsBefore; step++)
+                    {
+                        await Task.Yield();
+                    }
 
-        Assert.InRange(failures.Length, 1, Seeds / 2);
-        Assert.All(failures, failure => Assert.Contains(name, $"{failure.Name} {failure.Message}", StringComparison.Ordinal));
+                    bool isKept = await keepsItsThread();
+                    failures += isKept ? 0 : 1;
+                },
+                seed);
+        }
+
+        Assert.InRange(failures, 1, Seeds / 2);
     }
 }

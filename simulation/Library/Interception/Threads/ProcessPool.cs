@@ -1,6 +1,7 @@
 // Only the maximum of the pool limits it. The real pool adds threads slowly beyond its minimum, but a plain await resumes through its
 // simulated task and not through this pool, so such a shortage would hold back only some of the work.
 
+using System.Diagnostics;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.Kernel.Threads;
@@ -67,10 +68,11 @@ internal sealed class ProcessPool : SimulatedPool<ProcessPool.WorkItem>
         Finish();
     }
 
-    protected override bool Steals() => _run.Waits.CanPause && _run.Preemptions.Workers?.Steals(_process) is true;
+    // A preemption after the start of a task has the same effect.
+    protected override bool Steals() => false;
 
     protected override ITimer StartTimer(int milliseconds, Action callback) =>
-        throw new InvalidOperationException("a pool that only its maximum limits never adds a thread later");
+        throw new UnreachableException("a pool that only its maximum limits never adds a thread later");
 
     internal sealed class WorkItem(SimulatedTask task, object work, RunThread? worker) : PoolItem(work, worker)
     {

@@ -1,6 +1,7 @@
 // The real pool serves the other tests. It must not change, nor replace a thread that only seems to be blocked. The same holds for the
 // thread of the test, which is the first worker of its run.
 
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Threads;
@@ -60,6 +61,17 @@ internal static class WorkerDetours
         RunThread? worker = FindWorker(thread);
         worker?.WorkerName = name;
         return worker is not null;
+    }
+
+    // A thread of a server has no context. Code that has set one of its own for a while gets that of its task back, except in a
+    // TaskScheduler of its own. A machine on which every call is awaited relies on its context.
+    [Replaces(PatchedFiles.HookType, "FindContext")]
+    private static object? FindContext()
+    {
+        World world = InterceptedRun.Current.World;
+        return world.RunningProcess is { Machine.CallsAreAwaited: true } ? null
+            : SynchronizationContext.Current is (SimulatedTask or EventContext) and var own ? own
+            : TaskScheduler.Current == TaskScheduler.Default ? world.Scheduler.Current : null;
     }
 
     private static RunThread? FindWorker(Thread thread) =>
