@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
-#pragma warning disable CA2002 // The tested code locks types and strings.
+#pragma warning disable CA2002, VSTHRD002 // The tested code locks types and strings, and blocks on tasks.
 
 namespace SimGraph.Tests.Interception;
 
@@ -94,7 +94,7 @@ public sealed class LockTests
         Task? last = null;
         foreach (Machine machine in machines)
         {
-            last = machine.Boot((_, _) => Task.Run(() => Hold(gate.Enter, gate.Exit))).Exited;
+            last = machine.Boot((_, stop) => Task.Run(() => Hold(gate.Enter, gate.Exit), stop)).Exited;
             await Task.Delay(1);
         }
 
@@ -145,8 +145,9 @@ public sealed class LockTests
         static Task OwnAsync()
         {
             Assert.False(Mutex.TryOpenExisting(@"Global\job", out Mutex? _));
-            using var mutex = new Mutex(initiallyOwned: true, "job", new NamedWaitHandleOptions { CurrentSessionOnly = false }, out bool isNew);
-            Mutex.OpenExisting(@"Global\job", new NamedWaitHandleOptions { CurrentSessionOnly = false }).Dispose();
+            var options = new NamedWaitHandleOptions { CurrentSessionOnly = false };
+            using var mutex = new Mutex(initiallyOwned: true, "job", options, out bool isNew);
+            Mutex.OpenExisting(@"Global\job").Dispose();
             Assert.True(isNew);
             Hold(static () => { }, mutex.ReleaseMutex);
             return Task.CompletedTask;
@@ -159,7 +160,7 @@ public sealed class LockTests
         await Task.WhenAll(crashing.Boot(static (_, _) => OwnAsync()).Exited, OnTwoMachinesAsync(world, OwnAsync));
     });
 
-    private static Task OnTwoMachinesAsync(World world, Func<Task> program) =>
+    private static Task<ProcessExit[]> OnTwoMachinesAsync(World world, Func<Task> program) =>
         Task.WhenAll(((string[])["a", "b"]).Select(name => world.AddMachine(name, new()).Boot((_, _) => program()).Exited));
 
     [MethodImpl(MethodImplOptions.Synchronized)]

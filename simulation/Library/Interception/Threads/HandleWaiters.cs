@@ -16,13 +16,18 @@ internal sealed class HandleWaiters(InterceptedRun run)
     private List<HandleWait>? _signalled;
     private bool _mayBeAbandoned;
 
-    public static bool IsOpen(WaitHandle? handle) => handle is { SafeWaitHandle: { IsClosed: false, IsInvalid: false } };
-
     /// <summary>Returns the index of the handle that the calling thread has taken, or <see cref="WaitHandle.WaitTimeout"/>.</summary>
     public int Wait(WaitHandle[] handles, bool needsAll, int milliseconds)
     {
+        // As in .NET, a handle that is disposed stays open until its waits have ended.
         var wait = new HandleWait(run.Baton.EnsureSelf(), handles, needsAll);
-        Array.ForEach(wait.Keys, key => (_queues.TryGetValue(key, out List<HandleWait>? queue) ? queue : _queues[key] = []).Add(wait));
+        bool isAdded = false;
+        Array.ForEach(wait.Handles, handle => handle.DangerousAddRef(ref isAdded));
+        foreach (nint key in wait.Keys)
+        {
+            (_queues.TryGetValue(key, out List<HandleWait>? queue) ? queue : _queues[key] = []).Add(wait);
+        }
+
         _ofMutexes.AddRange(wait.HasMutex ? [wait] : []);
         try
         {
@@ -33,6 +38,7 @@ internal sealed class HandleWaiters(InterceptedRun run)
         finally
         {
             Remove(wait);
+            Array.ForEach(wait.Handles, static handle => handle.DangerousRelease());
         }
     }
 
@@ -67,7 +73,7 @@ internal sealed class HandleWaiters(InterceptedRun run)
         {
             // A mutex belongs to the thread that takes it, so its waiter tries for itself.
             HandleWait wait = queue[index];
-            bool isWaiting = wait is { Thread.Waiter.Incarnation.IsAlive: true, AreAllOpen: true };
+            bool isWaiting = wait.Thread.Waiter is { Incarnation.IsAlive: true };
             if (isWaiting && (wait.HasMutex ? run.Baton.Ask(wait.Thread, wait.TryTake) : wait.TryTake()))
             {
                 Remove(wait);
@@ -103,9 +109,9 @@ internal sealed class HandleWaiters(InterceptedRun run)
 
         public bool NeedsAll => needsAll;
 
-        public bool AreAllOpen => Array.TrueForAll(handles, IsOpen);
+        public SafeWaitHandle[] Handles { get; } = Array.ConvertAll(handles, static handle => handle.SafeWaitHandle);
 
-        public nint[] Keys { get; } = Array.ConvertAll(handles, static handle => handle.SafeWaitHandle.DangerousGetHandle());
+        public IEnumerable<nint> Keys => Handles.Select(static handle => handle.DangerousGetHandle());
 
         public bool HasMutex { get; } = Array.Exists(handles, static handle => handle is Mutex);
 
@@ -121,7 +127,7 @@ internal sealed class HandleWaiters(InterceptedRun run)
             using var real = new RealScope();
             try
             {
-                Index = IsOver || !AreAllOpen ? Index
+                Index = IsOver ? Index
                     : !needsAll ? WaitHandle.WaitAny(handles, 0) : WaitHandle.WaitAll(handles, 0) ? 0 : WaitHandle.WaitTimeout;
             }
             catch (AbandonedMutexException abandoned)

@@ -26,7 +26,7 @@ internal static class WaitHandleDetours
     {
         // .NET rejects the bad arguments.
         (WaitHandle[] all, result) = (handles.ToArray(), WaitHandle.WaitTimeout);
-        if (all.Length is 0 or > HandlesMax || milliseconds < Timeout.Infinite || !Array.TrueForAll(all, HandleWaiters.IsOpen)
+        if (all.Length is 0 or > HandlesMax || milliseconds < Timeout.Infinite || !Array.TrueForAll(all, IsOpen)
             || (needsAll && all.DistinctBy(static one => one.SafeWaitHandle.DangerousGetHandle()).Count() < all.Length))
         {
             return false;
@@ -45,14 +45,13 @@ internal static class WaitHandleDetours
     private static void Signal(object handle) => Waits.Handles.NoteSignal(handle as SafeWaitHandle ?? ((WaitHandle)handle).SafeWaitHandle);
 
     [Detour(EventType, "Reset")]
-    [Detour(HandleType, "Dispose")]
     private static void Withdraw() => Waits.Handles.Poll();
 
     [Detour(HandleType, "SignalAndWait")]
     private static bool SignalAndWait(WaitHandle? signalled, WaitHandle? awaited, int milliseconds, out bool result)
     {
         result = false;
-        if (!HandleWaiters.IsOpen(signalled) || !HandleWaiters.IsOpen(awaited) || milliseconds < Timeout.Infinite)
+        if (!IsOpen(signalled) || !IsOpen(awaited) || milliseconds < Timeout.Infinite)
         {
             return false;
         }
@@ -72,4 +71,6 @@ internal static class WaitHandleDetours
         result = awaited!.WaitOne(milliseconds);
         return true;
     }
+
+    private static bool IsOpen(WaitHandle? handle) => handle is { SafeWaitHandle: { IsClosed: false, IsInvalid: false } };
 }
