@@ -5,8 +5,8 @@ using static Mono.Cecil.Cil.Instruction;
 namespace SimGraph.InterceptionPatcher.Rewriting;
 
 /// <summary>
-/// Redirects the calls of a module that no detour can answer. .NET's own locks need the real IDs of threads, and the runtime itself
-/// implements the exit code.
+/// Redirects the calls of a module that no detour can answer. .NET's own locks need the real IDs of threads, its awaits need the
+/// simulator's <c>SynchronizationContext</c>, and the runtime itself implements the exit code.
 /// </summary>
 internal sealed class CallRedirects(HookBridge bridge)
 {
@@ -27,6 +27,9 @@ internal sealed class CallRedirects(HookBridge bridge)
         {
             ("System.Environment", "get_CurrentManagedThreadId") or ("System.Threading.Thread", "get_ManagedThreadId") =>
                 Wrap(real, code => [.. code, Create(OpCodes.Dup), bridge.Call(Hook.ShiftThreadId), Create(OpCodes.Add)]),
+            ("System.Threading.SynchronizationContext", "get_Current") => Wrap(real, OnGetContext),
+            ("System.Threading.SynchronizationContext", "SetSynchronizationContext") =>
+                Wrap(real, code => OnSetContext(code, real.DeclaringType)),
             ("System.Environment", "get_ExitCode") => Wrap(real, code => OnExitCode([Create(OpCodes.Ldind_I4)], code)),
             ("System.Environment", "set_ExitCode") =>
                 Wrap(real, code => OnExitCode([Create(OpCodes.Ldarg_0), Create(OpCodes.Stind_I4)], code)),
@@ -45,6 +48,17 @@ internal sealed class CallRedirects(HookBridge bridge)
         ]));
         return wrapper;
     });
+
+    private Instruction[] OnGetContext(Instruction[] real)
+    {
+        Instruction end = Create(OpCodes.Nop);
+        return [.. real, Create(OpCodes.Dup), bridge.Call(Hook.FindContext), Create(OpCodes.Bne_Un, end), Create(OpCodes.Pop),
+            Create(OpCodes.Ldnull), end];
+    }
+
+    private Instruction[] OnSetContext(Instruction[] real, TypeReference context) =>
+        [real[0], Create(OpCodes.Dup), Create(OpCodes.Brtrue, real[1]), Create(OpCodes.Pop), bridge.Call(Hook.FindContext),
+            Create(OpCodes.Castclass, context), real[1]];
 
     private Instruction[] OnExitCode(Instruction[] simulated, Instruction[] real)
     {

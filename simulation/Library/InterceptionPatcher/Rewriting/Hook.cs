@@ -29,6 +29,9 @@ internal enum Hook
     /// <summary><c>int (int id)</c>: the number to add to the ID of a thread.</summary>
     ShiftThreadId,
 
+    /// <summary><c>object ()</c>: the <c>SynchronizationContext</c> of the simulator that stands for none.</summary>
+    FindContext,
+
     /// <summary><c>int (int hash, object comparer, RuntimeTypeHandle caller)</c>: what to add to the hash code of a string.</summary>
     ShiftHash,
 

@@ -132,6 +132,7 @@ internal sealed class HookBridge
             Hook.ShiftThreadId => [types.Int32, types.Int32],
             Hook.ShiftHash => [types.Int32, types.Int32, types.Object, TypeHandle],
             Hook.CreateTable => [types.Void, TypeHandle],
+            Hook.FindContext => [types.Object],
             Hook.FindExitCode => [new ByReferenceType(types.Byte)],
             Hook.DropTimer => [types.Void, types.Object, types.String],
             Hook.NoteRead => [types.Void, TypeHandle, types.String, types.Int32],

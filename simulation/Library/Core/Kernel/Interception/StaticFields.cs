@@ -123,6 +123,11 @@ internal abstract unsafe class StaticFields
     /// <summary>Runs a static constructor.</summary>
     protected virtual void Construct(Type type, Action constructor) => constructor();
 
+    /// <summary>Is called at each use of a thread-static field of the user.</summary>
+    protected virtual void NoteFieldOfThread(long hash)
+    {
+    }
+
     /// <summary>Blocks this thread while another runs the static constructor of a class.</summary>
     protected abstract void WaitFor(Type type, Func<bool> isReady);
 
@@ -139,6 +144,11 @@ internal abstract unsafe class StaticFields
         }
 
         bool isOfThread = state.Class.IsOfThread[index];
+        if (isOfThread && state.Class.IsOfUser)
+        {
+            NoteFieldOfThread(hash);
+        }
+
         isFinal = state.Initializer is null && !isOfThread;
         StaticCell?[] cells = !isOfThread ? state.Cells
             : state.OfThreads.GetOrAdd(Environment.CurrentManagedThreadId, _ => new StaticCell[state.Cells.Length]);
