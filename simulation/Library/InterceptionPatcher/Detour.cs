@@ -10,6 +10,9 @@ internal sealed record Detour(MethodDefinition Method, int Index, CustomAttribut
 {
     public const string CoreFile = "System.Private.CoreLib.dll";
 
+    // The code of such a method returns the result of its task, not the task.
+    private const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)System.Reflection.MethodImplAttributes.Async;
+
     public string Type => Target[0];
 
     public string Name => (string)Attribute.ConstructorArguments[1].Value;
@@ -63,7 +66,8 @@ internal sealed record Detour(MethodDefinition Method, int Index, CustomAttribut
 
     public bool Fits(MethodDefinition target) =>
         (target.Name == Name || (Name.EndsWith('|') && target.Name.StartsWith(Name, StringComparison.Ordinal)))
-        && target.HasBody && ParametersOf(target).Count() is var count && (IsExact ? Inputs.Length == count : Inputs.Length <= count)
+        && !(Result is not null && target.ImplAttributes.HasFlag(RuntimeAsync)) && target.HasBody && ParametersOf(target).Count() is var count
+        && (IsExact ? Inputs.Length == count : Inputs.Length <= count)
         && (Result is { } result ? Fits(result, target.ReturnType) : !(Decides || Replaces) || target.ReturnType.Name == "Void")
         && Inputs.Zip(ParametersOf(target)).All(static pair => Fits(pair.First.ParameterType, pair.Second.Type));
 

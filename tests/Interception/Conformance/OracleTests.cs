@@ -7,15 +7,13 @@ namespace SimGraph.Tests.Interception.Conformance;
 
 /// <summary>
 /// Each case that hosted programs pass prints the same in a run of the library as in a process on plain .NET. Those in
-/// <c>Differences/refused.txt</c> are refused instead, because their calls would be real.
+/// <c>refused-cases.txt</c> are refused instead, because their calls would be real.
 /// </summary>
 [LinuxOnly("the cases print what Linux does")]
 public sealed class OracleTests(OracleTests.PlainRun plain) : IClassFixture<OracleTests.PlainRun>
 {
-    private static readonly ILookup<string, string> Differences = Directory
-        .GetFiles(Path.Join(AppContext.BaseDirectory, "Conformance", "Differences"))
-        .SelectMany(File.ReadLines, static (file, name) => (file, name))
-        .ToLookup(static one => one.name, static one => Path.GetFileNameWithoutExtension(one.file));
+    private static readonly string[] Refused =
+        File.ReadAllLines(RepositoryFiles.Find("tests", "Interception", "Conformance", "refused-cases.txt"));
 
     public static TheoryData<string> Cases => [.. CaseRunner.Names(OracleOutput.Prefixes).Where(OracleOutput.IsComparable)];
 
@@ -36,18 +34,7 @@ public sealed class OracleTests(OracleTests.PlainRun plain) : IClassFixture<Orac
         string[] simulated = [.. OracleOutput.ByCase(LinesOf($"{output}"))[name]];
         string problem = violation is not null ? $"{violation.Name}: {violation.Message}"
             : string.Join('\n', OracleOutput.Compare(name, [.. plain.Lines[name]], simulated));
-        if (Differences[name].Contains("refused"))
-        {
-            Assert.Equal("nondeterminism.escape", violation?.Name);
-        }
-        else if (Differences.Contains(name))
-        {
-            Assert.False(problem is "", $"{name} agrees now, so remove it from the folder Differences");
-        }
-        else
-        {
-            Assert.True(problem is "", problem);
-        }
+        Assert.True(Refused.Contains(name) ? violation?.Name == "nondeterminism.escape" : problem is "", $"{name}: {problem}");
     }
 
     private static string[] LinesOf(string text) => text.TrimEnd('\n').Split('\n');

@@ -5,6 +5,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Interception.Native;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
@@ -17,7 +18,7 @@ namespace SimGraph.Simulation.Interception.Processes;
 internal static class MemoryDetours
 {
     private const string ProcessType = "System.Diagnostics.Process, System.Diagnostics.Process";
-    private const long Installed = 8L << 30, Used = 64 << 20;
+    private const long Installed = KernelTexts.MemoryBytes, Used = 64 << 20;
 
     private static readonly Type MemoryData = RuntimeMembers.Type("System.GCMemoryInfoData");
 
