@@ -31,6 +31,7 @@ public sealed class RuntimeAsyncTests
         return waiter;
     });
 
+    // .NET 11.0 inlines the method only with DOTNET_JitAsyncInlining=1.
     [Fact]
     public void The_caller_of_an_inlined_method_runs_inside_SetResult_too() => Runs.Passing(static _ =>
     {
