@@ -49,6 +49,8 @@ nightly_regression() { marked_tests regression tests/Regression; }
 
 nightly_interception() {
     marked_tests interception tests/Interception
+    step "new sequences of calls" with_new_seed SIMGRAPH_SEQUENCES=1000 \
+        dotnet test -c Release --no-build --project tests/Interception --filter-class '*SequenceTests'
     step "50 seeds of each package" \
         with_cpu_times packages SIMGRAPH_PACKAGE_SEEDS=50 dotnet test -c Release --no-build --project tests/Packages
 }

@@ -72,7 +72,12 @@ public sealed class ProcessTests
         ProcessExit exit = await server.Boot((_, _) =>
         {
             // A handler may block, as one does that flushes a log.
-            void Note(string call) => Task.Delay(10).ContinueWith(_ => called.Add(call), TaskScheduler.Default).Wait();
+            void Note(string call)
+            {
+                Thread.Sleep(10);
+                called.Add(call);
+            }
+
             void Removed(object? sender, EventArgs arguments) => Note("removed");
             AppDomain.CurrentDomain.ProcessExit += (_, _) => Note("exit");
             AppDomain.CurrentDomain.ProcessExit += Removed;
@@ -162,7 +167,9 @@ public sealed class ProcessTests
     public void A_weak_reference_keeps_a_target_that_is_set_later() => Runs.Passing(static _ =>
     {
         var weak = new WeakReference<object>(string.Empty);
-        Task.Run(() => weak.SetTarget(new object())).Wait();
+        var setter = new Thread(() => weak.SetTarget(new object()));
+        setter.Start();
+        setter.Join();
         using (PatchedRuntime.Use(null))
         {
             GC.Collect();

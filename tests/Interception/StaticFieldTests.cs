@@ -55,7 +55,7 @@ public sealed class StaticFieldTests
     [Fact]
     public void A_scenario_may_use_its_own_copy() => Runs.Passing(static async (world, _) =>
     {
-        await world.AddMachine("server", new()).Boot(static (_, _) => Task.Run(static () => Catalog.Orders.Add("of the server"))).Exited;
+        await world.AddMachine("server", new()).Boot(static (_, _) => OrderAsync("of the server")).Exited;
         Catalog.Orders.Add("of the scenario");
         Assert.Equal(["of the scenario"], Catalog.Orders);
         Catalog.Orders.Clear();
@@ -65,7 +65,7 @@ public sealed class StaticFieldTests
     public void A_method_that_both_sides_call_means_the_copy_of_its_process() => Runs.Passing(static async (world, _) =>
     {
         static int CountOrders() => Catalog.Orders.Count;
-        await world.AddMachine("server", new()).Boot(static (_, _) => Task.Run(static () => Catalog.Orders.Add($"{CountOrders()}"))).Exited;
+        await world.AddMachine("server", new()).Boot(static (_, _) => OrderAsync($"{CountOrders()}")).Exited;
         Assert.Equal(0, CountOrders());
     });
 
@@ -99,6 +99,8 @@ public sealed class StaticFieldTests
             return Task.CompletedTask;
         });
     }
+
+    private static Task OrderAsync(string order) => Task.Run(() => Catalog.Orders.Add(order));
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "_next")]
     private static extern ref int NextOf([UnsafeAccessorType("OrdinaryLibrary.Catalog, OrdinaryLibrary")] object? type);

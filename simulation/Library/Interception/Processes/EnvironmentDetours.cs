@@ -24,6 +24,13 @@ internal static class EnvironmentDetours
     [Replaces("System.Net.Dns, System.Net.NameResolution", "GetHostName")]
     private static string GetName() => Run.Process.Machine.Name;
 
+    // That is the user of .NET's container images.
+    [Replaces(EnvironmentType, "get_UserName")]
+    private static string GetUser() => "app";
+
+    [Replaces(EnvironmentType, "get_IsPrivilegedProcess")]
+    private static bool IsPrivileged() => false;
+
     [Replaces(EnvironmentType, "get_ProcessorCount")]
     [Replaces("System.Linq.Parallel.Scheduling, System.Linq.Parallel", "GetDefaultDegreeOfParallelism")]
     private static int GetProcessorCount() => Run.Process.Machine.Options.Processors;

@@ -93,6 +93,7 @@ internal static class MemoryDetours
     private static ProcessThreadCollection GetThreads() => new([]);
 
     [Replaces("System.GC", "GetTotalPauseDuration")]
+    [Replaces("System.AppDomain", "get_MonitoringTotalProcessorTime")]
     [Replaces(ProcessType, "get_TotalProcessorTime")]
     [Replaces(ProcessType, "get_UserProcessorTime")]
     [Replaces(ProcessType, "get_PrivilegedProcessorTime")]

@@ -47,7 +47,7 @@ internal sealed class StaticAccesses(HookBridge bridge, TypeDefinition caller, b
     // The test of the scope only saves time for the commonest fields of .NET.
     private bool MayBeOfProcess(FieldReference field) =>
         !PatchedFiles.IsOfCompiler(field.DeclaringType.Name) && field.DeclaringType.Scope.Name != bridge.Module.TypeSystem.CoreLibrary.Name
-        && field is not FieldDefinition { InitialValue.Length: > 0 };
+        && field.DeclaringType.FullName != PatchedFiles.HookType && field is not FieldDefinition { InitialValue.Length: > 0 };
 
     // The type of a field is written in terms of its own class.
     private static TypeReference Close(TypeReference type, TypeReference owner)
