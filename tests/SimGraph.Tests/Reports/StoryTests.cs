@@ -186,5 +186,12 @@ public sealed class StoryTests
         Assert.DoesNotContain(report, static letter => char.IsControl(letter) && letter != '\n');
     }
 
+    [Fact]
+    public void Zeros_in_a_message_stay_visible()
+    {
+        string report = new FailureReport(_trace.Fail("'\0\02' is not a number")).ToString();
+        Assert.Contains("'\uFFFD\uFFFD2' is not a number", report, StringComparison.Ordinal);
+    }
+
     private static string[] TextsOf(RecordedRun run) => [.. run.Story.Lines.Select(static line => line.Text)];
 }

@@ -37,7 +37,8 @@ internal static partial class StoryText
     public static string Count(long number, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{number} {noun}{(number == 1 ? string.Empty : "s")}");
 
-    [GeneratedRegex(@"\e\[[0-?]*[ -/]*[@-~]|[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]")]
+    // A power loss leaves zeros in files. SafeText shows them, or a parser's complaint about such text would seem to be about valid text.
+    [GeneratedRegex(@"\e\[[0-?]*[ -/]*[@-~]|[\p{Cc}\p{Cf}\p{Zl}\p{Zp}-[\x00]]")]
     private static partial Regex Controls();
 
     [GeneratedRegex(@"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|-?[0-9]+")]
