@@ -175,6 +175,24 @@ public sealed class WorkerTests
         Assert.InRange(result.Steps, 0, 1000);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_thread_with_a_context_of_its_own_does_not_run_the_continuations_of_other_code(bool isPlain) => Runs.Passing(async _ =>
+    {
+        var signal = new TaskCompletionSource();
+        var thread = new Thread(() =>
+        {
+            SynchronizationContext.SetSynchronizationContext(new OwnContext());
+            Thread.Sleep(1);
+            signal.SetResult();
+        });
+        thread.Start();
+        await signal.Task.ConfigureAwait(isPlain);
+        Assert.NotSame(thread, Thread.CurrentThread);
+        thread.Join();
+    });
+
     private static void FailsInSomeRuns(int stepsBefore, Func<Task<bool>> keepsItsThread)
     {
         int failures = 0;
@@ -196,4 +214,6 @@ public sealed class WorkerTests
 
         Assert.InRange(failures, 1, Seeds / 2);
     }
+
+    private sealed class OwnContext : SynchronizationContext;
 }

@@ -50,7 +50,12 @@ internal sealed class InlineContinuations(World world, TaskTracker tasks)
 
     /// <summary>Whether code of a simulated task may run now. Processes share no thread, even if they share a task.</summary>
     public bool MayRunAs(SimulatedTask owner) => owner.Incarnation.IsAlive && owner.Incarnation == world.Scheduler.Current?.Incarnation
-        && owner is not { HasEnded: true, MayBeOutlived: false } && TaskScheduler.Current == TaskScheduler.Default;
+        && owner is not { HasEnded: true, MayBeOutlived: false } && TaskScheduler.Current == TaskScheduler.Default
+        && !IsOfProgram(SynchronizationContext.Current);
+
+    // .NET keeps the continuations of other code off a thread with such a context, which they may wait for.
+    private static bool IsOfProgram(SynchronizationContext? context) =>
+        context is not (null or SimulatedTask or EventContext) && context.GetType() != typeof(SynchronizationContext);
 
     private static bool TryRunAs(SimulatedTask? owner, object continuation)
     {
