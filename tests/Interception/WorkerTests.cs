@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Runtime.ExceptionServices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
 using Xunit;
@@ -191,6 +192,16 @@ public sealed class WorkerTests
         await signal.Task.ConfigureAwait(isPlain);
         Assert.NotSame(thread, Thread.CurrentThread);
         thread.Join();
+    });
+
+    [Fact]
+    public void A_work_item_whose_exception_is_handled_frees_its_worker() => Runs.Passing(static async _ =>
+    {
+        Assert.True(ThreadPool.SetMinThreads(1, 1) && ThreadPool.SetMaxThreads(1, 1));
+        ExceptionHandling.SetUnhandledExceptionHandler(static _ => true);
+        ThreadPool.QueueUserWorkItem(static _ => throw new InvalidOperationException());
+        await Task.Delay(1);
+        await Task.Run(static () => { });
     });
 
     private static void FailsInSomeRuns(int stepsBefore, Func<Task<bool>> keepsItsThread)

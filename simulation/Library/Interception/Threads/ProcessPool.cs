@@ -59,13 +59,20 @@ internal sealed class ProcessPool : SimulatedPool<ProcessPool.WorkItem>
     {
         RunThread worker = _run.Baton.EnsureSelf();
         ThreadCount = Math.Max(ThreadCount, Busy);
-        using (item.Task.Enter())
+        try
         {
+            using SimulatedTask.Interruption entered = item.Task.Enter();
             PoolSteps.Execute(item.Work);
         }
-
-        worker.WorkerName = null;
-        Finish();
+        finally
+        {
+            // A process may survive the exception of an item.
+            worker.WorkerName = null;
+            if (!_run.World.IsUnwinding)
+            {
+                Finish();
+            }
+        }
     }
 
     // A preemption after the start of a task has the same effect.
