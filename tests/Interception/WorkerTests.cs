@@ -204,6 +204,21 @@ public sealed class WorkerTests
         await Task.Run(static () => { });
     });
 
+    [Fact]
+    public void A_parallel_loop_may_wait_for_its_source() => Runs.Passing(static _ =>
+    {
+        static int Fetch(int item)
+        {
+            Thread.Sleep(400);
+            return item;
+        }
+
+        int sum = 0;
+        Parallel.ForEach(Enumerable.Range(1, 3).Select(Fetch), item => Interlocked.Add(ref sum, item));
+        Assert.Equal((6, 202), (sum, ThreadPool.ThreadCount));
+        return Task.CompletedTask;
+    });
+
     private static void FailsInSomeRuns(int stepsBefore, Func<Task<bool>> keepsItsThread)
     {
         int failures = 0;

@@ -1,7 +1,7 @@
-// Only the maximum of the pool limits it. The real pool adds threads slowly beyond its minimum, but a plain await resumes through its
-// simulated task and not through this pool, so such a shortage would hold back only some of the work.
+// The real pool adds threads slowly beyond its minimum. A plain await resumes through its simulated task and not through this pool, so
+// such a shortage would hold back only some of the work, and this pool adds many threads at once. Beyond those it is slow too, because
+// each worker of a parallel loop queues another one, and only the pool keeps their number down while they wait for the loop's source.
 
-using System.Diagnostics;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.Kernel.Threads;
@@ -11,12 +11,14 @@ namespace SimGraph.Simulation.Interception.Threads;
 /// <summary>The thread pool of one simulated process. An item runs on the worker that runs the loop of the scheduler.</summary>
 internal sealed class ProcessPool : SimulatedPool<ProcessPool.WorkItem>
 {
+    private const int ThreadsAtOnce = 200;
+
     private readonly InterceptedRun _run = InterceptedRun.Current;
     private readonly Incarnation _process = InterceptedRun.Current.Process.Incarnation;
 
     public ProcessPool()
     {
-        (Size, ThreadCount) = (new PoolSize(Environment.ProcessorCount, isBounded: false), 1);
+        (Size, ThreadCount) = (new PoolSize(Environment.ProcessorCount, isBounded: false) { ThreadsAtOnce = ThreadsAtOnce }, 1);
 
         // The scenario has the variables of the real process, which are meant for the real pool.
         if (_process.Machine != _run.World.Harness)
@@ -78,8 +80,12 @@ internal sealed class ProcessPool : SimulatedPool<ProcessPool.WorkItem>
     // A preemption after the start of a task has the same effect.
     protected override bool Steals() => false;
 
-    protected override ITimer StartTimer(int milliseconds, Action callback) =>
-        throw new UnreachableException("a pool that only its maximum limits never adds a thread later");
+    protected override ITimer StartTimer(int milliseconds, Action callback)
+    {
+        var timer = new SimulatedTimer(_process, _ => callback(), state: null) { IsHousekeeping = static () => true };
+        timer.Change(TimeSpan.FromMilliseconds(milliseconds), Timeout.InfiniteTimeSpan);
+        return timer;
+    }
 
     internal sealed class WorkItem(SimulatedTask task, object work, RunThread? worker) : PoolItem(work, worker)
     {

@@ -6,7 +6,7 @@ namespace SimGraph.Simulation.Kernel.Threads;
 /// adds two threads per second.
 /// </summary>
 /// <param name="processors">The number of processors, which is also the default minimum.</param>
-/// <param name="isBounded">False if only the maximum limits the pool.</param>
+/// <param name="isBounded">False if the pool has up to <see cref="ThreadsAtOnce"/> threads without a delay.</param>
 internal sealed class PoolSize(int processors, bool isBounded)
 {
     public const int ThreadsMax = short.MaxValue;
@@ -32,10 +32,13 @@ internal sealed class PoolSize(int processors, bool isBounded)
     /// <summary>Above 80 % of its memory limit, the runtime treats blocked threads like any other shortage.</summary>
     public bool IsLowOnMemory { get; init; }
 
+    /// <summary>Beyond this number and its minimum, a pool that is not bounded also adds only two threads per second.</summary>
+    public int ThreadsAtOnce { get; init; } = ThreadsMax;
+
     /// <summary>The number of work items that may run at once.</summary>
     public int Goal => isBounded
         ? Math.Min(Max.Workers, Math.Max(_afterStarvation, Math.Min(Wanted, Math.Max(WithoutDelay, _afterInjection))))
-        : Max.Workers;
+        : Math.Min(Max.Workers, Math.Max(_afterStarvation, Math.Max(Min.Workers, ThreadsAtOnce)));
 
     private int WithoutDelay => Min.Workers + _processors;
 
