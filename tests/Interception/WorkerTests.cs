@@ -219,6 +219,28 @@ public sealed class WorkerTests
         return Task.CompletedTask;
     });
 
+    [Fact]
+    public void What_a_process_does_to_a_worker_reaches_no_other_process() => Runs.Passing(static async (world, _) =>
+    {
+        static Task ChangeAsync()
+        {
+            Thread self = Thread.CurrentThread;
+            Assert.Equal((".NET TP Worker", ThreadPriority.Normal), (self.Name, self.Priority));
+            Thread.Sleep(0);
+            (self.Name, self.Priority) = ("mine", ThreadPriority.Lowest);
+            Assert.Equal(("mine", ThreadPriority.Lowest), (self.Name, self.Priority));
+            self.Interrupt();
+            Assert.Throws<ThreadInterruptedException>(static () => Thread.Sleep(0));
+            self.Interrupt();
+            return Task.CompletedTask;
+        }
+
+        for (int machine = 0; machine < 4; machine++)
+        {
+            await world.AddMachine($"server{machine}", new()).Boot(static (_, _) => ChangeAsync()).Exited;
+        }
+    });
+
     private static void FailsInSomeRuns(int stepsBefore, Func<Task<bool>> keepsItsThread)
     {
         int failures = 0;

@@ -69,7 +69,7 @@ internal sealed class ProcessPool : SimulatedPool<ProcessPool.WorkItem>
         finally
         {
             // A process may survive the exception of an item.
-            worker.WorkerName = null;
+            worker.Settings = null;
             if (!_run.World.IsUnwinding)
             {
                 Finish();

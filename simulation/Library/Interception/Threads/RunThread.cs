@@ -5,6 +5,9 @@ namespace SimGraph.Simulation.Interception.Threads;
 /// <summary>A real thread of a run: that of the test, one that continues the scheduler's loop, or one that the code has started.</summary>
 internal sealed class RunThread(Thread thread)
 {
+    // A worker stands for a thread of each process, so its pending interrupts name their processes. That of another thread is null.
+    private readonly List<Incarnation?> _interrupts = [];
+
     public Thread Thread => thread;
 
     /// <summary>Is set when the thread gets the baton, or a question.</summary>
@@ -41,14 +44,14 @@ internal sealed class RunThread(Thread thread)
     /// <summary>Whether it is in a wait that <c>Thread.Interrupt</c> ends.</summary>
     public bool IsInterruptible { get; set; }
 
-    /// <summary>Whether an interrupt is pending.</summary>
-    public bool IsInterrupted { get; set; }
+    /// <summary>Whether an interrupt is pending for the code that is blocked on it.</summary>
+    public bool IsInterrupted => _interrupts.Contains(KeyOf(Process));
 
     /// <summary>Whether the pending interrupt has ended its current wait, so that a later signal is no longer for this thread.</summary>
     public bool IsWokenByInterrupt { get; set; }
 
-    /// <summary>The name that the code has given to a worker. The real thread may be that of the test, which keeps its own.</summary>
-    public string? WorkerName { get; set; }
+    /// <summary>What a process has set for a worker. The real thread may be that of the test, which keeps its own settings.</summary>
+    public WorkerSettings? Settings { get; set; }
 
     /// <summary>Whether an inlined runtime-async method is suspending its caller, only to resume it in the right context.</summary>
     public bool IsReturning { get; set; }
@@ -60,4 +63,17 @@ internal sealed class RunThread(Thread thread)
 
     /// <summary>How long its busy wait has lasted since it has last waited for anything else.</summary>
     public (int Pauses, long Yields) BusyWait { get; set; }
+
+    public void Interrupt(Incarnation caller)
+    {
+        if (!_interrupts.Contains(KeyOf(caller)))
+        {
+            _interrupts.Add(KeyOf(caller));
+        }
+    }
+
+    /// <summary>Ends the interrupt that is pending for the code of the running process. Returns false if there is none.</summary>
+    public bool TakeInterrupt() => _interrupts.Count > 0 && _interrupts.Remove(KeyOf(InterceptedRun.Current.Process.Incarnation));
+
+    private Incarnation? KeyOf(Incarnation? process) => Kind == RunThreadKind.Worker ? process : null;
 }

@@ -135,8 +135,8 @@ internal sealed class ThreadWaits(InterceptedRun run)
     {
         // A wait whose condition already holds has ended before the interrupt.
         Poll();
-        thread.IsInterrupted = true;
-        if (thread is { IsInterruptible: true, Waiter: not null })
+        thread.Interrupt(run.Process.Incarnation);
+        if (thread is { IsInterrupted: true, IsInterruptible: true, Waiter: not null })
         {
             thread.IsWokenByInterrupt = true;
             Wake(thread);
@@ -146,9 +146,8 @@ internal sealed class ThreadWaits(InterceptedRun run)
     /// <summary>Acts on a pending interrupt, as every call that may wait does first.</summary>
     public void ThrowIfInterrupted()
     {
-        if (Baton.EnsureSelf() is { IsInterrupted: true } self)
+        if (Baton.EnsureSelf().TakeInterrupt())
         {
-            self.IsInterrupted = false;
             throw new ThreadInterruptedException();
         }
     }

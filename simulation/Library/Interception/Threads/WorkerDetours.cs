@@ -51,7 +51,7 @@ internal static class WorkerDetours
     private static bool GetName(Thread thread, out string result)
     {
         RunThread? worker = FindWorker(thread);
-        result = worker?.WorkerName ?? ".NET TP Worker";
+        result = (worker is null ? null : SettingsOf(worker).Name) ?? ".NET TP Worker";
         return worker is not null;
     }
 
@@ -59,7 +59,24 @@ internal static class WorkerDetours
     private static bool SetName(Thread thread, string? name)
     {
         RunThread? worker = FindWorker(thread);
-        worker?.WorkerName = name;
+        worker?.Settings = SettingsOf(worker) with { Name = name };
+        return worker is not null;
+    }
+
+    [Detour(ThreadType, "get_Priority")]
+    private static bool GetPriority(Thread thread, out ThreadPriority result)
+    {
+        RunThread? worker = FindWorker(thread);
+        result = worker is null ? default : SettingsOf(worker).Priority;
+        return worker is not null;
+    }
+
+    [Detour(ThreadType, "set_Priority")]
+    private static bool SetPriority(Thread thread, ThreadPriority priority)
+    {
+        // .NET rejects the bad values.
+        RunThread? worker = Enum.IsDefined(priority) ? FindWorker(thread) : null;
+        worker?.Settings = SettingsOf(worker) with { Priority = priority };
         return worker is not null;
     }
 
@@ -76,6 +93,12 @@ internal static class WorkerDetours
 
     private static RunThread? FindWorker(Thread thread) =>
         InterceptedRun.Current.Baton.Find(thread.ManagedThreadId) is { Kind: RunThreadKind.Worker } worker ? worker : null;
+
+    private static WorkerSettings SettingsOf(RunThread worker)
+    {
+        Incarnation process = InterceptedRun.Current.Process.Incarnation;
+        return worker.Settings is { } settings && settings.Process == process ? settings : new(process);
+    }
 
     private static bool Adjust(bool result)
     {
