@@ -241,6 +241,11 @@ public sealed class WorkerTests
         }
     });
 
+    [Fact]
+    public void The_hash_code_of_a_thread_is_its_ID_in_the_run() => Runs.Passing(static _ => Task.Factory.StartNew(
+        static () => Assert.Equal(Environment.CurrentManagedThreadId, Thread.CurrentThread.GetHashCode()),
+        TaskCreationOptions.LongRunning));
+
     private static void FailsInSomeRuns(int stepsBefore, Func<Task<bool>> keepsItsThread)
     {
         int failures = 0;
