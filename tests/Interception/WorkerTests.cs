@@ -18,6 +18,17 @@ public sealed class WorkerTests
     private static string? _tenant;
 
     [Fact]
+    public void A_callback_that_asks_for_the_context_runs_inside_Cancel() => Runs.Passing(static _ =>
+    {
+        using var source = new CancellationTokenSource();
+        bool isCalled = false;
+        source.Token.Register(() => isCalled = true, useSynchronizationContext: true);
+        source.Cancel();
+        Assert.True(isCalled);
+        return Task.CompletedTask;
+    });
+
+    [Fact]
     public void A_long_running_task_has_a_thread_of_its_own() => Runs.Passing(static async _ =>
     {
         using var uses = new ThreadLocal<int>();

@@ -82,9 +82,9 @@ internal sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolO
     /// <inheritdoc/>
     public override void Post(SendOrPostCallback d, object? state) => Incarnation.World.Scheduler.Post(this, d, state);
 
-    /// <inheritdoc/>
-    public override void Send(SendOrPostCallback d, object? state) =>
-        throw new NotSupportedException("a simulated task cannot be entered synchronously from outside");
+    /// <summary>In an intercepted run, this context stands for none. So the callback runs at once, on the caller's thread.</summary>
+    public override void Send(SendOrPostCallback d, object? state) => (Incarnation.World.IsIntercepted ? d
+        : throw new NotSupportedException("a simulated task cannot be entered synchronously from outside"))(state);
 
     /// <summary>Called by the runtime in place of every wait that blocks the run's thread.</summary>
     public override int Wait(IntPtr[] waitHandles, bool waitAll, int millisecondsTimeout) =>
