@@ -1,5 +1,3 @@
-using SimGraph.Posix.Sockets;
-
 namespace SimGraph.Posix;
 
 /// <summary>What a descriptor refers to: an open file description of Linux, which several descriptors and processes may share.</summary>

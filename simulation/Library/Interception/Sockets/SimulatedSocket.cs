@@ -2,6 +2,7 @@
 // asynchronous one in a step of the task that has started it.
 
 using System.Net.Sockets;
+using SimGraph.Posix;
 using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Simulation.Interception.Sockets;

@@ -1,5 +1,3 @@
-using SimGraph.Posix.Sockets;
-
 namespace SimGraph.Posix.Files;
 
 /// <summary>The locks of <c>fcntl</c> on ranges of files, between processes.</summary>

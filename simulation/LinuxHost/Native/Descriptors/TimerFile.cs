@@ -1,5 +1,4 @@
 using SimGraph.Posix;
-using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Descriptors;
 

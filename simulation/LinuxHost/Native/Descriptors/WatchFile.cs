@@ -1,6 +1,5 @@
 using SimGraph.Posix;
 using SimGraph.Posix.Files;
-using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Descriptors;
 

@@ -1,4 +1,4 @@
-using SimGraph.Posix.Sockets;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Runtime.Files;
 
