@@ -86,6 +86,36 @@ public sealed class RealResourceTests : IDisposable
     }
 
     [Fact]
+    [LinuxOnly("on other systems the run opens the file as .NET does")]
+    public void A_real_file_that_a_run_leaves_open_has_no_lock()
+    {
+        File.WriteAllText(Victim, "before");
+        FileStream? left = null;
+
+        Runs.Passing(_ => Task.FromResult(left = File.OpenRead(Victim)));
+
+        using (left)
+        {
+            File.Open(Victim, FileMode.Open, FileAccess.Write, FileShare.None).Dispose();
+        }
+    }
+
+    [Fact]
+    [LinuxOnly("the pipe is made by the C library")]
+    public void A_real_pipe_cannot_be_opened_but_its_name_can_be_deleted()
+    {
+        Assert.Equal(0, MakePipe([.. System.Text.Encoding.UTF8.GetBytes(Victim), 0], mode: 0b110_000_000));
+
+        // With this writer, a mistaken opening does not block.
+        using var writer = new FileStream(Victim, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
+        AssertRefused("real pipe", () => File.OpenRead(Victim).Dispose());
+        AssertRefused("real pipe", () => File.AppendAllText(Victim, "after"));
+        Runs.Passing(_ => Task.Run(() => File.Delete(Victim)));
+
+        Assert.True(File.Exists(Victim));
+    }
+
+    [Fact]
     public void A_real_database_keeps_its_rows()
     {
         using (SqliteConnection real = Databases.Open(Victim))
@@ -110,6 +140,19 @@ public sealed class RealResourceTests : IDisposable
         using var file = new FileStream(Victim, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0);
 
         AssertRefused("changes the real file", () => file.WriteByte(1));
+        Assert.Equal(0, new FileInfo(Victim).Length);
+    }
+
+    [Theory]
+    [InlineData(MemoryMappedFileAccess.CopyOnWrite)]
+    [InlineData(MemoryMappedFileAccess.ReadExecute)]
+    public void A_map_cannot_extend_such_a_file(MemoryMappedFileAccess access)
+    {
+        using var file = new FileStream(Victim, FileMode.Create, FileAccess.ReadWrite, FileShare.Read, bufferSize: 0);
+
+        AssertRefused(
+            "changes the real file",
+            () => MemoryMappedFile.CreateFromFile(file, null, capacity: 100, access, HandleInheritability.None, leaveOpen: true).Dispose());
         Assert.Equal(0, new FileInfo(Victim).Length);
     }
 
@@ -280,6 +323,10 @@ public sealed class RealResourceTests : IDisposable
     [DllImport("libc", EntryPoint = "unlink")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Unlink(byte[] path);
+
+    [DllImport("libc", EntryPoint = "mkfifo")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int MakePipe(byte[] path, int mode);
 
     private sealed class Sink(Stream target)
     {

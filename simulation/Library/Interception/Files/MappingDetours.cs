@@ -33,6 +33,12 @@ internal static class MappingDetours
             return Map(handle!, open, access, capacity);
         }
 
+        // Even a map that cannot write makes its file as long as its capacity.
+        if (handle is not null && access != Read && capacity > InterceptedRun.Really(() => RandomAccess.GetLength(handle)))
+        {
+            _ = FileDetours.Changed(handle);
+        }
+
         SafeMemoryMappedFileHandle real = InterceptedRun.Really(() =>
             handle is null ? MemoryMappedFile.CreateNew(null, capacity, access, options, inheritability)
             : MemoryMappedFile.CreateFromFile(handle, null, capacity, access, inheritability, leaveOpen: true)).SafeMemoryMappedFileHandle;

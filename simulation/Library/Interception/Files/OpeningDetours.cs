@@ -86,6 +86,12 @@ internal static class OpeningDetours
         int error = PathCalls.Resolve(namesFolder ? Path.TrimEndingDirectorySeparator(last) : path, follows && !namesFolder, out place);
         KernelFiles.CheckOpening(path, error == 0 ? place : Places.Of(path));
         NodeStatus? status = error == 0 ? PathCalls.StatusAt(place) : null;
+        if (status is { Length: 0 } && !MachineFiles.Exists(Current.Process.Machine, place)
+            && Overlay.Lower.RealPathOf(place) is { } real && ReadableFiles.IsSpecial(real))
+        {
+            throw Current.Refuse($"opens {path}, which is a real pipe, socket or device");
+        }
+
         return error != 0 ? error
             : namesFolder ? ErrorNumber.IsDirectory
             : status is null ? (creates ? 0 : ErrorNumber.NoSuchFile)
