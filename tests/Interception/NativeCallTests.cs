@@ -23,6 +23,31 @@ public sealed class NativeCallTests
         return Task.CompletedTask;
     });
 
+    [Theory]
+    [InlineData("libc.so.6", "strlen")]
+    [InlineData("libm.so.6", "sinf")]
+    public void That_also_holds_for_a_library_that_was_loaded_before_the_run(string name, string harmless)
+    {
+        nint library = NativeLibrary.Load(name);
+
+        Runs.Passing(platform =>
+        {
+            Assert.False(NativeLibrary.TryGetExport(library, "unlink", out _));
+            Assert.True(NativeLibrary.TryGetExport(library, harmless, out _));
+            return Task.CompletedTask;
+        });
+    }
+
+    [Fact]
+    public void A_library_can_be_freed() => Runs.Passing(static _ => Task.Run(static () => NativeLibrary.Free(NativeLibrary.Load("libc"))));
+
+    [Fact]
+    public void The_result_of_a_failed_opening_is_a_bad_descriptor() => Runs.Passing(static _ =>
+    {
+        Assert.Equal((-1, 9), (Close(Open("/missing", flags: 0)), Marshal.GetLastPInvokeError()));
+        return Task.CompletedTask;
+    });
+
     [Fact]
     public void A_required_function_is_refused_only_if_it_exists()
     {
@@ -64,6 +89,10 @@ public sealed class NativeCallTests
         await machine.Boot((_, _) => Task.FromResult(names = (File.Exists("/old"), File.Exists("/new")))).Exited;
         Assert.Equal((!flushes, flushes), names);
     });
+
+    [DllImport("libc", EntryPoint = "close", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Close(int descriptor);
 
     private static unsafe int Open(string path, int flags)
     {

@@ -19,6 +19,11 @@ internal sealed class InstalledLibraries
     public static bool CLacks(string function) =>
         !OperatingSystem.IsWindows() && !NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), function, out _);
 
+    /// <summary>Whether a look-up ends in the C library. On Linux it also searches the libraries that the asked one needs.</summary>
+    public static bool IsOfC(nint library, string function) => OperatingSystem.IsLinux() && InterceptedRun.Really(() =>
+        NativeLibrary.TryGetExport(library, function, out nint found) && NativeLibrary.TryLoad("libc", out nint c)
+        && NativeLibrary.TryGetExport(c, function, out nint own) && found == own);
+
     public bool Lacks(string library) => _isMissing.TryGetValue(library, out bool isMissing) ? isMissing
         : _isMissing[library] = OperatingSystem.IsLinux() && !(Path.IsPathRooted(library) && File.Exists(library))
             && !InterceptedRun.Really(() => MayExist(library));

@@ -27,6 +27,7 @@ internal static unsafe class LibcFiles
     public static NativeAnswer? Find(string function, object? first) => function switch
     {
         "open" or "open64" => static arguments => Open(arguments.Text(0), arguments.Int(1), arguments.Int(2)),
+        "fsync" or "fdatasync" or "close" when Marshalling.NumberOf(first) < 0 => static _ => Fail(ErrorNumber.BadDescriptor),
         "fsync" or "fdatasync" when IsSimulated(first) => static arguments => Use(arguments.Int(0), closes: false),
         "close" when IsSimulated(first) => static arguments => Use(arguments.Int(0), closes: true),
         _ => null,
