@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Formats.Tar;
 using System.IO.MemoryMappedFiles;
 using System.Runtime.Versioning;
 using Microsoft.Win32.SafeHandles;
@@ -28,6 +29,19 @@ public sealed class FileTests
 
         Assert.Equal(Listing(1), Listing(1));
         Assert.Distinct(["0123456789", Listing(1), Listing(2)]);
+    }
+
+    [Fact]
+    public void The_first_run_that_extracts_over_a_folder_repeats()
+    {
+        static ulong Hash() => Runs.Passing(static async _ =>
+        {
+            Directory.CreateDirectory("/data");
+            await TarFile.CreateFromDirectoryAsync("/data", "/data.tar", includeBaseDirectory: true);
+            await TarFile.ExtractToDirectoryAsync("/data.tar", "/", overwriteFiles: true);
+        }).Hash;
+
+        Assert.Equal(Hash(), Hash());
     }
 
     [Fact]

@@ -10,7 +10,7 @@ internal static class FileCalls
     /// <summary>The modes that .NET asks for, before the umask.</summary>
     public const int Permissions = 0b110_110_110, FolderPermissions = NodeStatus.AllPermissions;
 
-    private const int Umask = 0b000_010_010;
+    public const int Umask = 0b000_010_010;
 
     public static FileOverlay Overlay => InterceptedRun.Current.Part<Watchers>().Observe(InterceptedRun.Current.Process.Program);
 

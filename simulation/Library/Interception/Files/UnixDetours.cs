@@ -69,6 +69,10 @@ internal static class UnixDetours
     [Replaces(Tar, "TryGetGroupName", Where = "Unix")]
     private static bool TryGetGroup(uint number, out string name) => (name = ProgramUser.Name) is not null;
 
+    // .NET finds the umask with a temporary file, and would do that only in the first run of the real process.
+    [Replaces("System.Formats.Tar.TarHelpers, System.Formats.Tar", "get_UMask", Where = "Unix")]
+    private static UnixFileMode GetUmask() => (UnixFileMode)FileCalls.Umask;
+
     private static int Answer(int error, NodeStatus status, ref ValueType target)
     {
         Machine machine = InterceptedRun.Current.Process.Machine;
