@@ -119,7 +119,8 @@ public sealed class ProcessTests
         Assert.Throws<ArgumentException>(static () => Encoding.GetEncoding("windows-1252"));
         Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
         Assert.Equal([0x80], Encoding.GetEncoding("windows-1252").GetBytes("€"));
-        Assert.Equal([0x80], Encoding.GetEncoding(1252, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback).GetBytes("€"));
+        Encoding strict = Encoding.GetEncoding(1252, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback);
+        Assert.Equal([0x80], strict.GetBytes("€"));
         Assert.Contains(Encoding.GetEncodings(), static one => one.CodePage == 1252);
     });
 

@@ -66,13 +66,14 @@ internal sealed record Detour(MethodDefinition Method, int Index, CustomAttribut
 
     public bool Fits(MethodDefinition target) =>
         (target.Name == Name || (Name.EndsWith('|') && target.Name.StartsWith(Name, StringComparison.Ordinal)))
-        && !(Result is not null && target.ImplAttributes.HasFlag(RuntimeAsync)) && target.HasBody && ParametersOf(target).Count() is var count
-        && (IsExact ? Inputs.Length == count : Inputs.Length <= count)
+        && CanAnswer(target) && ParametersOf(target).Count() is var count && (IsExact ? Inputs.Length == count : Inputs.Length <= count)
         && (Result is { } result ? Fits(result, target.ReturnType) : !(Decides || Replaces) || target.ReturnType.Name == "Void")
         && Inputs.Zip(ParametersOf(target)).All(static pair => Fits(pair.First.ParameterType, pair.Second.Type));
 
     public override string ToString() =>
         $"{Index} {Attribute.AttributeType.Name} {File} {Type} {Name} {Where} {IsExact} {IsAlways} {Method.FullName} {HasResult}";
+
+    private bool CanAnswer(MethodDefinition target) => target.HasBody && (Result is null || !target.ImplAttributes.HasFlag(RuntimeAsync));
 
     private static bool IsDetour(CustomAttribute attribute) => attribute.AttributeType.Name is "DetourAttribute" or "ReplacesAttribute";
 

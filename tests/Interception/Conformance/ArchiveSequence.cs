@@ -34,7 +34,7 @@ internal sealed class ArchiveSequence : TreeSequence
             _ => () => Wait(TarFile.ExtractToDirectoryAsync(archive, target, overwrites)),
         }));
 
-        // What a failure leaves behind depends on the order of the listing.
+        // After a failure, the files that exist depend on the order of the listing, so they are not compared.
         Ask("tree", string.Empty, () => Failed ? null : TreeOf(target));
     }
 

@@ -1,8 +1,8 @@
-// Nobody can see a write-back until the power fails or a flush does. So it has no timer, and catches up before those.
+// A write-back has no visible effect until a power loss or a failed flush. So it needs no timer, and is applied just before either.
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>Makes changes durable that nobody has flushed, by the time at which Linux with ext4 has done so by default.</summary>
+/// <summary>Makes unflushed changes durable after the default delays of Linux with ext4.</summary>
 internal sealed class WriteBack
 {
     // The journal commits every 5 s. Data expires after 30 s, is found within 5 s more, and then needs a commit for its length.

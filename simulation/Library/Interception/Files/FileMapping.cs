@@ -11,7 +11,7 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Simulation.Interception.Files;
 
-/// <summary>The memory behind all views of one file, in all processes that share its disk.</summary>
+/// <summary>The memory that all views of one file share, across the processes that use its disk.</summary>
 internal sealed unsafe class FileMapping : IDisposable
 {
     private const int PageBytes = SparseBytes.PageBytes;

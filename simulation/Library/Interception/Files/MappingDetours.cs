@@ -97,8 +97,9 @@ internal static class MappingDetours
         ArgumentOutOfRangeException.ThrowIfGreaterThan(offset, map.End);
         long end = size == 0 ? map.End : offset + size;
         bool writes = MappedRange.Writes(access), isEmpty = offset == end;
-        if (size > map.End - offset || (writes && !MappedRange.Writes(map.Access)) || (Executes(access) && !Executes(map.Access))
-            || (!isEmpty && (!map.File.File.IsReadable || (writes && !map.File.File.IsWritable))))
+        bool mapForbids = (writes && !MappedRange.Writes(map.Access)) || (Executes(access) && !Executes(map.Access));
+        bool fileForbids = !map.File.File.IsReadable || (writes && !map.File.File.IsWritable);
+        if (size > map.End - offset || mapForbids || (!isEmpty && fileForbids))
         {
             throw new UnauthorizedAccessException();
         }

@@ -43,7 +43,7 @@ internal sealed class SqliteThreads
         {
             return error;
         }
-#pragma warning disable CA1031 // Leave throws it.
+#pragma warning disable CA1031 // An exception must not pass native frames, so the method Leave throws it later.
         catch (Exception failure)
 #pragma warning restore CA1031
         {

@@ -58,7 +58,7 @@ internal static class RuntimeAsyncDetours
             return false;
         }
 
-        // The loop that has resumed the callee goes on with the caller, unless that needs another simulated task.
+        // The runtime resumes the caller right after the callee, unless the caller belongs to another simulated task.
         if (result = owner != context || owner != Run.World.Scheduler.Current)
         {
             FrameOf((Task)task) = frame;
