@@ -30,6 +30,34 @@ public sealed class LockTests
         return Task.CompletedTask;
     });
 
+    // Parallel runs share locks of .NET, such as that of its timers.
+    [Fact]
+    public void A_waiter_outside_the_run_does_not_shift_its_clock()
+    {
+        static int ReadingsAfterRelease(bool hasWaiter)
+        {
+            (Lock gate, int readings) = (new(), 0);
+            var waiter = new Thread(() => gate.EnterScope().Dispose());
+            gate.Enter();
+            (hasWaiter ? waiter : null)?.Start();
+            SpinWait.SpinUntil(() => !hasWaiter || waiter.ThreadState == System.Threading.ThreadState.WaitSleepJoin);
+            Runs.Passing((_, _) =>
+            {
+                gate.Exit();
+                for (DateTime start = DateTime.UtcNow; DateTime.UtcNow == start;)
+                {
+                    readings++;
+                }
+
+                return Task.CompletedTask;
+            });
+            (hasWaiter ? waiter : null)?.Join();
+            return readings;
+        }
+
+        Assert.Equal(ReadingsAfterRelease(hasWaiter: false), ReadingsAfterRelease(hasWaiter: true));
+    }
+
     [Fact]
     public void An_interrupt_that_follows_a_signal_is_for_the_next_wait() => Runs.Passing(static _ =>
     {

@@ -2,6 +2,7 @@
 // from starving the other threads. A lock that a thread outside the run holds is really waited for. Every other lock of .NET ends in these
 // methods.
 
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Threads;
@@ -69,6 +70,11 @@ internal static class LockDetours
         result = (isTaken ?? gate.TryEnter(milliseconds)) ? Environment.CurrentManagedThreadId : 0;
         return true;
     }
+
+    // Only a thread outside the run really waits for a lock. To wake it reads the clock, at moments that no seed decides.
+    [Replaces(LockType, "SignalWaiterIfNecessary")]
+    private static void WakeOutside(object gate, ValueType state) =>
+        InterceptedRun.Really(() => RuntimeMembers.Method(typeof(Lock), "SignalWaiterIfNecessary").Invoke(gate, [state]));
 
     [Detour(MonitorType, "Wait")]
     private static bool Wait(ref object? gate, int milliseconds, out bool result)
