@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.WebSockets;
+using System.Reflection;
+using System.Reflection.Emit;
 using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
@@ -248,6 +250,17 @@ public sealed class CaughtExceptionTests
         Violation violation = Runs.Failing(static _ => Task.FromResult(Record.Exception(static () => Assert.Fail("lost"))));
 
         Assert.Contains("server has caught an assertion", violation.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Microsoft.VisualStudio.TestTools.UnitTesting.AssertFailedException", true)]
+    [InlineData("Microsoft.VisualStudio.Threading.SemaphoreFaultedException", false)]
+    public void Only_the_exceptions_of_test_frameworks_are_assertions(string name, bool isAssertion)
+    {
+        Type type = AssemblyBuilder.DefineDynamicAssembly(new("Package"), AssemblyBuilderAccess.RunAndCollect)
+            .DefineDynamicModule("Package").DefineType(name, TypeAttributes.Public, typeof(Exception)).CreateType();
+
+        Assert.Equal(isAssertion, Assertions.IsFailure((Exception)Activator.CreateInstance(type)!));
     }
 
     [Fact]

@@ -5,8 +5,8 @@ internal static class Assertions
 {
     public static readonly string[] Libraries =
     [
-        "Xunit.", "NUnit.Framework.", "Microsoft.VisualStudio.", "TUnit.Core.", "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.",
-        "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
+        "Xunit.", "NUnit.Framework.", "Microsoft.VisualStudio.TestTools.", "Microsoft.VisualStudio.TestPlatform.", "TUnit.Core.",
+        "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.", "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
     ];
 
     public static bool IsFailure(Exception exception) =>
