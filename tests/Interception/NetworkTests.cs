@@ -11,6 +11,16 @@ namespace SimGraph.Tests.Interception;
 public sealed class NetworkTests
 {
     [Fact]
+    public void A_poll_without_a_timeout_takes_about_a_microsecond() => Runs.Passing(static _ =>
+    {
+        using var socket = new UdpClient(port: 5000);
+        DateTime start = DateTime.UtcNow;
+        Assert.All(Enumerable.Range(0, 2000), _ => Assert.False(socket.Client.Poll(0, SelectMode.SelectRead)));
+        Assert.InRange((DateTime.UtcNow - start).TotalMilliseconds, 1, 10);
+        return Task.CompletedTask;
+    });
+
+    [Fact]
     public void A_multicast_datagram_reaches_only_the_members_of_its_group() => Runs.Passing(static async (world, _) =>
     {
         var group = new IPEndPoint(IPAddress.Parse("239.1.2.3"), 7);

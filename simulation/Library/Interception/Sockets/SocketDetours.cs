@@ -125,7 +125,7 @@ internal static unsafe class SocketDetours
     {
         SimulatedSocket socket = Of(handle);
         bool Holds() => IsReady(socket.Socket, mode);
-        PauseIfBusy(microseconds, Holds);
+        YieldIfBusy(microseconds, Holds);
         isReady = socket.Wait("a socket", Holds, TimeSpan.FromMicroseconds(microseconds));
         return SocketError.Success;
     }
@@ -139,7 +139,7 @@ internal static unsafe class SocketDetours
                 (list?.Cast<Socket>() ?? []).Select(socket => (list!, socket, Of(HandleState.HandleIn(socket)).Socket, (SelectMode)mode))),
         ];
         bool Holds() => Array.Exists(all, static one => IsReady(one.Simulated, one.Mode));
-        PauseIfBusy(microseconds, Holds);
+        YieldIfBusy(microseconds, Holds);
         Run.Waits.Wait("a socket", TimeSpan.FromMicroseconds(microseconds), Holds, Holds, isInterruptible: false);
         Array.ForEach(Array.FindAll(all, static one => !IsReady(one.Simulated, one.Mode)), static one => one.List.Remove(one.Socket));
         return SocketError.Success;
@@ -152,12 +152,12 @@ internal static unsafe class SocketDetours
         _ => PollEvents.Error,
     }) != 0;
 
-    // A loop that polls without a timeout must let time pass.
-    private static void PauseIfBusy(int microseconds, Func<bool> isReady)
+    // A loop that polls without a timeout must let time pass, but it may be working rather than waiting.
+    private static void YieldIfBusy(int microseconds, Func<bool> isReady)
     {
         if (microseconds == 0 && !isReady())
         {
-            Run.Waits.Pause();
+            Run.Waits.Yield();
         }
     }
 }
