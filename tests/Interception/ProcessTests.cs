@@ -1,9 +1,12 @@
+using System.ComponentModel;
+using System.Data.Common;
 using System.Diagnostics;
 using System.Net;
 using System.Runtime.Caching;
 using System.Runtime.ExceptionServices;
 using System.Runtime.Loader;
 using System.Text;
+using Microsoft.Data.Sqlite;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using Xunit;
@@ -125,6 +128,25 @@ public sealed class ProcessTests
     });
 
     [Fact]
+    public void Parsers_converters_factories_and_slots_belong_to_their_process() => InTwoRuns(static () =>
+    {
+        Assert.Equal(-1, new Uri("shop://host").Port);
+        UriParser.Register(new HttpStyleUriParser(), "shop", defaultPort: 81);
+        Assert.Equal(81, new Uri("shop://host").Port);
+        Assert.Throws<InvalidOperationException>(static () => UriParser.Register(new HttpStyleUriParser(), "shop", defaultPort: 82));
+
+        Assert.IsNotType<GuidConverter>(TypeDescriptor.GetConverter(typeof(ProcessTests)));
+        TypeDescriptor.AddAttributes(typeof(ProcessTests), new TypeConverterAttribute(typeof(GuidConverter)));
+        Assert.IsType<GuidConverter>(TypeDescriptor.GetConverter(typeof(ProcessTests)));
+
+        Assert.Empty(DbProviderFactories.GetProviderInvariantNames());
+        DbProviderFactories.RegisterFactory("shop", SqliteFactory.Instance);
+        Assert.Same(SqliteFactory.Instance, DbProviderFactories.GetFactory("shop"));
+
+        Assert.Same(Thread.AllocateNamedDataSlot("shop"), Thread.GetNamedDataSlot("shop"));
+    });
+
+    [Fact]
     [LinuxOnly("the HttpListener of Windows is a driver")]
     public void An_HttpListener_starts_again_after_a_crash() => Runs.Passing(static async (world, _) =>
     {
@@ -162,6 +184,23 @@ public sealed class ProcessTests
         }).Exited;
 
         Assert.True(isFlushed);
+    });
+
+    [Fact]
+    public void A_requested_collection_breaks_only_the_weak_references_of_its_process() => Runs.Passing(static async (world, _) =>
+    {
+        static Task<WeakReference> ReferAsync() =>
+            Task.Run(static async () => new WeakReference(await Task.Run(static () => new object())));
+        WeakReference ofScenario = await ReferAsync();
+        await world.AddMachine("server", new()).Boot(static async (_, stop) =>
+        {
+            object kept = new();
+            (WeakReference toKept, WeakReference toDropped) = (new(kept), await ReferAsync());
+            await Task.Delay(1, stop);
+            GC.Collect();
+            Assert.Equal((kept, null), (toKept.Target, toDropped.Target));
+        }).Exited;
+        Assert.True(ofScenario.IsAlive);
     });
 
     [Fact]

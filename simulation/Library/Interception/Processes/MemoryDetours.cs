@@ -54,14 +54,7 @@ internal static class MemoryDetours
     [Detour("System.Threading.ThreadLocal`1", "Initialize")]
     private static void CreateLocal(object local) => Run.Part<ThreadLocals>().Add(local);
 
-    [Detour("System.WeakReference", "Create")]
-    [Detour("System.WeakReference`1", "Create")]
-    [Detour("System.WeakReference", "set_Target")]
-    [Detour("System.WeakReference`1", "SetTarget")]
-    private static void HoldWeakly(object reference, object? target) => Run.Part<WeaklyHeld>().Add(target);
-
     [Replaces("System.Runtime.GCSettings", "set_LatencyMode")]
-    [Replaces("System.GC", "Collect")]
     [Replaces("System.GC", "WaitForPendingFinalizers")]
     [Replaces("System.GC", "ReRegisterForFinalize")]
     [Replaces("System.GC", "AddMemoryPressure")]
@@ -129,6 +122,4 @@ internal static class MemoryDetours
             }
         });
     }
-
-    private sealed class WeaklyHeld : List<object?>;
 }

@@ -1,3 +1,5 @@
+using System.Reflection;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
@@ -5,7 +7,7 @@ namespace SimGraph.Simulation.Interception.Processes;
 /// <summary>Keeps the settings that a process changes from the real process.</summary>
 internal static class SettingDetours
 {
-    private const string Context = "System.AppContext";
+    private const string Context = "System.AppContext", UriParserType = "System.UriParser, System.Private.Uri";
 
     private static Settings Own => InterceptedRun.Current.Process.Part<Settings>();
 
@@ -24,8 +26,35 @@ internal static class SettingDetours
     [Detour("System.AppDomain", "add_AssemblyResolve")]
     private static void AddResolver(AppDomain domain, ResolveEventHandler handler) => InterceptedRun.Current.Part<Resolvers>().Add(handler);
 
+    [Replaces("System.Threading.Thread/LocalDataStore", "EnsureNameToSlotMap")]
+    private static Dictionary<string, LocalDataStoreSlot> GetSlots() => Own.Slots;
+
+    // Processes exchange objects of the class Uri, so they share the parsers of the usual schemes.
+    [Replaces(UriParserType, "FetchSyntax")]
+    private static void AddParser(UriParser parser, string scheme, int port)
+    {
+        if (RuntimeMembers.Read(parser, "_scheme") is not "" || UriParser.IsKnownScheme(scheme))
+        {
+            throw new InvalidOperationException($"The parser, or the URI scheme '{scheme}', is already registered.");
+        }
+
+        RuntimeMembers.Method(typeof(UriParser), "OnRegister").Invoke(parser, BindingFlags.DoNotWrapExceptions, null, [scheme, port], null);
+        RuntimeMembers.Field(typeof(UriParser), "_scheme").SetValue(parser, scheme);
+        RuntimeMembers.Field(typeof(UriParser), "_port").SetValue(parser, port);
+        RuntimeMembers.Method(typeof(UriParser), "CheckSetIsSimpleFlag").Invoke(parser, null);
+        Own.UriParsers[scheme] = parser;
+    }
+
+    [Detour(UriParserType, "GetSyntax")]
+    [Detour(UriParserType, "FindOrFetchAsUnknownV1Syntax")]
+    private static bool FindParser(string scheme, out UriParser? result) => Own.UriParsers.TryGetValue(scheme, out result);
+
     private sealed class Settings
     {
+        public Dictionary<string, LocalDataStoreSlot> Slots => field ??= [];
+
+        public Dictionary<string, UriParser> UriParsers => field ??= [];
+
         public Dictionary<string, object?> Data { get; } = [];
 
         public Dictionary<string, bool> Switches { get; } = [];

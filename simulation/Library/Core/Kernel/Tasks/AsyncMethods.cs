@@ -18,12 +18,16 @@ internal sealed class AsyncMethods(Incarnation process)
     {
         if (_tasks.Count == _pruneAt)
         {
-            _tasks.RemoveAll(one => one.Task.IsCompleted && TaskInternals.UnobservedExceptionOf(one.Task) is null && Forget(one.Task));
+            Prune();
             _pruneAt = Math.Max(PruneAtLeast, 2 * _tasks.Count);
         }
 
         _tasks.Add((task, owner));
     }
+
+    /// <summary>Forgets the tasks that have ended, unless their exceptions may still be lost.</summary>
+    public void Prune() =>
+        _tasks.RemoveAll(one => one.Task.IsCompleted && TaskInternals.UnobservedExceptionOf(one.Task) is null && Forget(one.Task));
 
     public IEnumerable<Task> Tasks() => Current().Select(static entry => entry.Task);
 
