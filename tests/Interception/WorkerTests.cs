@@ -18,6 +18,43 @@ public sealed class WorkerTests
     private static string? _tenant;
 
     [Fact]
+    public void A_long_series_of_new_threads_takes_about_as_long_as_on_Linux() => Runs.Passing(static _ =>
+    {
+        int threads = 0;
+        for (var watch = Stopwatch.StartNew(); watch.ElapsedMilliseconds < 10; threads++)
+        {
+            var thread = new Thread(static () => { });
+            thread.Start();
+            thread.Join();
+        }
+
+        // The first 10,000 steps take no time.
+        Assert.InRange(threads, 5100, 5500);
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public void Work_that_would_be_posted_to_a_context_goes_to_the_pool_with_its_async_locals() => Runs.Passing(static async _ =>
+    {
+        var tenant = new AsyncLocal<string> { Value = "shop" };
+        (TaskCompletionSource<string> ofProgress, TaskCompletionSource<string> ofYield) = (new(), new());
+        ((IProgress<int>)new Progress<int>(_ => ofProgress.SetResult(tenant.Value))).Report(1);
+        Task.Yield().GetAwaiter().OnCompleted(() => ofYield.SetResult(tenant.Value));
+        Assert.Equal(["shop", "shop"], await Task.WhenAll(ofProgress.Task, ofYield.Task));
+        Assert.Throws<InvalidOperationException>(TaskScheduler.FromCurrentSynchronizationContext);
+    });
+
+    [Fact]
+    public void A_program_begins_on_a_main_thread_which_runs_no_task_of_the_pool() => Runs.Passing(static async _ =>
+    {
+        Thread main = Thread.CurrentThread;
+        Assert.Equal((false, false, null), (main.IsThreadPoolThread, main.IsBackground, main.Name));
+        Assert.NotSame(main, Task.Run(static () => Thread.CurrentThread).Result);
+        await Task.Yield();
+        Assert.True(Thread.CurrentThread.IsThreadPoolThread);
+    });
+
+    [Fact]
     public void A_callback_that_asks_for_the_context_runs_inside_Cancel() => Runs.Passing(static _ =>
     {
         using var source = new CancellationTokenSource();
@@ -233,8 +270,9 @@ public sealed class WorkerTests
     [Fact]
     public void What_a_process_does_to_a_worker_reaches_no_other_process() => Runs.Passing(static async (world, _) =>
     {
-        static Task ChangeAsync()
+        static async Task ChangeAsync()
         {
+            await Task.Yield();
             Thread self = Thread.CurrentThread;
             Assert.Equal((".NET TP Worker", ThreadPriority.Normal), (self.Name, self.Priority));
             Thread.Sleep(0);
@@ -243,7 +281,6 @@ public sealed class WorkerTests
             self.Interrupt();
             Assert.Throws<ThreadInterruptedException>(static () => Thread.Sleep(0));
             self.Interrupt();
-            return Task.CompletedTask;
         }
 
         for (int machine = 0; machine < 4; machine++)

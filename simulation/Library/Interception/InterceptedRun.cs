@@ -121,7 +121,20 @@ internal sealed class InterceptedRun : IInterception
         }
     }
 
-    public void Start(Incarnation process) => Part<ProcessTable>().Start(process);
+    public Task StartAsync(Incarnation process, Func<Task> program)
+    {
+        Part<ProcessTable>().Start(process);
+        RunThread self = Baton.EnsureSelf();
+        self.IsMain = true;
+        try
+        {
+            return program();
+        }
+        finally
+        {
+            (self.IsMain, self.Settings) = (false, null);
+        }
+    }
 
     public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result);
 
@@ -165,8 +178,6 @@ internal sealed class InterceptedRun : IInterception
 
     private static nint[] Prepare()
     {
-        // Its static constructors draw GUIDs, which would shift the later ones of that step in the first run only.
-        System.ComponentModel.TypeDescriptor.GetProperties(typeof(Version));
         nint[] detours = PatchedRuntime.DetoursIn(typeof(InterceptedRun).Assembly, PatchedFiles.RunField)!;
 
         // The static constructor of these detours must not need one of them.

@@ -41,6 +41,7 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
             {
                 WriteGuards.Insert(hooks);
                 new NativeGuards(hooks).Insert();
+                HideContext(core, hooks);
             }
             else
             {
@@ -68,6 +69,14 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
                 metadata.GetString(metadata.GetModuleReference(import.Module).Name),
                 metadata.GetString(import.Name))) || WriteGuards.TargetsIn(module).Any();
     }
+
+    // Only an await may return to the context of the simulator. These post other work to it, which a server gives to the pool.
+    private static void HideContext(ModuleDefinition core, HookBridge hooks) => Array.ForEach(
+        [
+            core.Find("System.Progress`1", ".ctor"), core.Find("System.Threading.Tasks.SynchronizationContextTaskScheduler", ".ctor"),
+            core.Find("System.Runtime.CompilerServices.YieldAwaitable/YieldAwaiter", "QueueContinuation", "Action", "Boolean"),
+        ],
+        new CallRedirects(hooks).Insert);
 
     // Gives strings and HashCode the same hashes in every process. Otherwise a seed would not repeat its run if a package loops over a
     // hashed collection. Tables outlive runs, so this applies to the whole process.

@@ -8,14 +8,15 @@ internal sealed class MainTask(
 {
     public void Start() => _ = RunAsync();
 
+    private Task CallProgramAsync() => program(platform, task.Incarnation.StopRequest.Token);
+
     private async Task RunAsync()
     {
         Exception? failure = null;
         try
         {
             entry.Task = task;
-            machine.World.Interceptor?.Start(task.Incarnation);
-            task.Body = program(platform, task.Incarnation.StopRequest.Token);
+            task.Body = machine.World.Interceptor?.StartAsync(task.Incarnation, CallProgramAsync) ?? CallProgramAsync();
             await task.Body;
         }
 #pragma warning disable CA1031 // The machine decides what the exception means.

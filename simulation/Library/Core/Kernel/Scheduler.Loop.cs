@@ -176,14 +176,16 @@ internal sealed partial class Scheduler
         }
     }
 
-    // Ordinary code may await in a loop that never waits, until a message or a timer ends it. So a long series of steps takes time.
+    // Ordinary code may await in a loop that never waits, until a message or a timer ends it. So a long series of steps takes time,
+    // and more for the threads that it starts or wakes.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void RunBusy()
     {
         const long FreeSteps = 10_000, TicksOfStep = TimeSpan.TicksPerMicrosecond;
+        (long work, _timedWork) = (1 + _world.ExtraWork - _timedWork, _world.ExtraWork);
         if (Steps - _idleStep > FreeSteps && _world.IsIntercepted)
         {
-            Elapse(TicksOfStep);
+            Elapse(work * TicksOfStep);
             if (_events.Count > 0 && _events.NextDue <= NowTicks)
             {
                 FireNext();

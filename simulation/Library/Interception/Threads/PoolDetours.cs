@@ -109,7 +109,7 @@ internal static class PoolDetours
             pool = ProcessPool.Current;
         }
 
-        pool.Queue(owner, item, !isGlobal && run.Baton.EnsureSelf() is { Kind: RunThreadKind.Worker } worker ? worker : null);
+        pool.Queue(owner, item, !isGlobal && run.Baton.EnsureSelf() is { IsOfPool: true } worker ? worker : null);
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]

@@ -15,6 +15,11 @@ internal sealed class RunThread(Thread thread)
 
     public RunThreadKind Kind { get; init; }
 
+    /// <summary>Whether this worker stands for the main thread of a process, as it does until the program first awaits.</summary>
+    public bool IsMain { get; set; }
+
+    public bool IsOfPool => Kind == RunThreadKind.Worker && !IsMain;
+
     /// <summary>The process that has started it; null for a worker.</summary>
     public Incarnation? Starter { get; init; }
 

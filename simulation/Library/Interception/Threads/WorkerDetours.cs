@@ -42,16 +42,21 @@ internal static class WorkerDetours
 
     [Detour(ThreadType, "get_IsThreadPoolThread")]
     [Detour(ThreadType, "get_IsBackground")]
-    private static bool IsWorker(Thread thread, out bool result) => result = FindWorker(thread) is not null;
+    private static bool IsWorker(Thread thread, out bool result)
+    {
+        RunThread? worker = FindWorker(thread);
+        result = worker is { IsOfPool: true };
+        return worker is not null;
+    }
 
     [Detour(ThreadType, "set_IsBackground")]
     private static bool SetBackground(Thread thread) => FindWorker(thread) is not null;
 
     [Detour(ThreadType, "get_Name")]
-    private static bool GetName(Thread thread, out string result)
+    private static bool GetName(Thread thread, out string? result)
     {
         RunThread? worker = FindWorker(thread);
-        result = (worker is null ? null : SettingsOf(worker).Name) ?? ".NET TP Worker";
+        result = worker is null ? null : SettingsOf(worker).Name ?? (worker.IsOfPool ? ".NET TP Worker" : null);
         return worker is not null;
     }
 

@@ -11,8 +11,8 @@ internal interface IInterception
     /// <summary>Runs the loop of the scheduler. If a step blocks, another thread continues the loop.</summary>
     SchedulerEnd Drive(Func<SchedulerEnd> loop);
 
-    /// <summary>Is the first call of a process.</summary>
-    void Start(Incarnation process);
+    /// <summary>Is the first call of a process, and calls its program.</summary>
+    Task StartAsync(Incarnation process, Func<Task> program);
 
     /// <summary>Adds what only the simulated system knows about a violation.</summary>
     RunResult Explain(RunResult result);
