@@ -17,6 +17,10 @@ namespace SimGraph.Tests.Interception;
 public sealed class ProcessTests
 {
     [Fact]
+    public void The_installed_runtime_is_told_from_its_patched_copy() =>
+        Assert.True(File.Exists(Path.Join(DotNetCode.Root, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet")), DotNetCode.Folder);
+
+    [Fact]
     public void A_restart_gives_another_ID_and_a_new_start_time() => Runs.Passing(static async (world, _) =>
     {
         List<int> ids = [];

@@ -10,9 +10,9 @@ internal static class DotNetCode
     private static readonly ConditionalWeakTable<Assembly, StrongBox<bool>> Known = [];
 #pragma warning restore RS0030
 
-    /// <summary>The folder of the installed base library. The core library is in another one if the build has patched it.</summary>
+    /// <summary>The folder of the installed base library. The build copies what it patches, which is never a facade without code.</summary>
 #pragma warning disable RS0030 // It is a path of the real machine.
-    public static string Folder => Path.GetDirectoryName(typeof(Uri).Assembly.Location) ?? string.Empty;
+    public static string Folder => Path.GetDirectoryName(Assembly.Load("System.Runtime").Location) ?? string.Empty;
 
     /// <summary>The folder of the <c>dotnet</c> command that has started this process, unless the process is self-contained.</summary>
     public static string Root => Path.GetFullPath(Path.Join(Folder, "..", "..", ".."));
