@@ -63,6 +63,14 @@ internal static class MemoryDetours
     {
     }
 
+    // These keep the suspended calls for a debugger, and would count as the program's readings of the clock.
+    [Replaces("System.Threading.Tasks.Task", "ReplaceOrAddRuntimeAsyncContinuationTimestamp")]
+    [Replaces("System.Threading.Tasks.Task", "TryAddRuntimeAsyncContinuationChainTimestamps")]
+    [Replaces("System.Threading.Tasks.Task", "UpdateRuntimeAsyncTaskTimestamp")]
+    private static void TimeCall()
+    {
+    }
+
     [Replaces("System.GC", "GetTotalMemory")]
     [Replaces("System.GC", "GetTotalAllocatedBytes")]
     [Replaces("System.Environment", "get_WorkingSet")]

@@ -5,6 +5,9 @@
 // tells the world of that thread. It maps all IDs of a thread to one key, so the table holds only the latest task of each thread.
 // The price is a lock of the whole process for each await of a task. Events of TplEventSource cost several times as much, and have no task.
 // A state search also turns the table on, without a tracker; UserThread explains why.
+//
+// With the same switch, the runtime lists each suspended call of a runtime-async method until it returns. Many calls of a run never do, and
+// each would keep the whole run in memory. So those tables are replaced too.
 
 using System.Runtime.ExceptionServices;
 
@@ -19,8 +22,11 @@ internal sealed class ActiveTaskHook : IEqualityComparer<int>
     private static readonly ThreadLocal<TaskTracker?> Tracker = new();
 
     private readonly Dictionary<int, Task> _table;
+    private readonly ForgetfulTable<object> _timesOfCalls = new();
+    private readonly ForgetfulTable<int> _timesOfTasks = new();
     private readonly Lock _gate = new();
     private (bool IsListing, Dictionary<int, Task>? Table) _ofDebugger;
+    private (Dictionary<object, long>? OfCalls, Dictionary<int, long>? OfTasks) _timesOfDebugger;
     private int _worlds;
 
     private ActiveTaskHook()
@@ -41,7 +47,9 @@ internal sealed class ActiveTaskHook : IEqualityComparer<int>
             if (_worlds++ == 0)
             {
                 _ofDebugger = (TaskInternals.ListsActiveTasks(), TaskInternals.ActiveTasks());
+                _timesOfDebugger = (TaskInternals.TimesOfCalls(), TaskInternals.TimesOfTasks());
                 TaskInternals.ActiveTasks() = _table;
+                (TaskInternals.TimesOfCalls(), TaskInternals.TimesOfTasks()) = (_timesOfCalls.Entries, _timesOfTasks.Entries);
                 TaskInternals.ListsActiveTasks() = true;
                 TaskInternals.ReloadSwitch();
             }
@@ -57,12 +65,14 @@ internal sealed class ActiveTaskHook : IEqualityComparer<int>
     public void Leave(TaskTracker? outer)
     {
         _ = TakeLatest();
+        _timesOfCalls.Clear();
         Tracker.Value = outer;
         lock (_gate)
         {
             if (--_worlds == 0)
             {
                 (TaskInternals.ListsActiveTasks(), TaskInternals.ActiveTasks()) = _ofDebugger;
+                (TaskInternals.TimesOfCalls(), TaskInternals.TimesOfTasks()) = _timesOfDebugger;
                 TaskInternals.ReloadSwitch();
             }
         }
@@ -99,7 +109,7 @@ internal sealed class ActiveTaskHook : IEqualityComparer<int>
     {
         try
         {
-            _ = (TaskInternals.ListsActiveTasks(), TaskInternals.ActiveTasks());
+            _ = (TaskInternals.ListsActiveTasks(), TaskInternals.ActiveTasks(), TaskInternals.TimesOfCalls(), TaskInternals.TimesOfTasks());
             return new ActiveTaskHook();
         }
         catch (MissingFieldException)

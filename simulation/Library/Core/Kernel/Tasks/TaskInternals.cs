@@ -137,6 +137,14 @@ internal static class TaskInternals
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_currentActiveTasks")]
     public static extern ref Dictionary<int, Task>? ActiveTasks(Task? declaringType = null);
 
+    /// <summary>The times at which the suspended calls of runtime-async methods have begun.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_runtimeAsyncContinuationTimestamps")]
+    public static extern ref Dictionary<object, long>? TimesOfCalls(Task? declaringType = null);
+
+    /// <summary>The same for their tasks, by their IDs.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_runtimeAsyncTaskTimestamps")]
+    public static extern ref Dictionary<int, long>? TimesOfTasks(Task? declaringType = null);
+
     // C# keeps an awaiter that is a class in a field of the type object. Other languages have other names for their fields.
     private static FieldInfo[] AwaitersIn(Type stateMachine) => Array.FindAll(
         stateMachine.GetFields(OfInstance),
