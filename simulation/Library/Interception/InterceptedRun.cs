@@ -12,6 +12,7 @@ using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Rules.Protocols.PostgreSql;
 using SimGraph.Rules.Protocols.Redis;
+using SimGraph.Simulation.Interception.Native;
 using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
@@ -99,7 +100,7 @@ internal sealed class InterceptedRun : IInterception
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
     public static extern object Copy(object original);
 
-    public SchedulerEnd Drive(Func<SchedulerEnd> loop)
+    public SchedulerEnd Drive(Func<SchedulerEnd> loop, Delegate scenario)
     {
         _harness = World.Harness.Process;
         Preemptions.Begin();
@@ -117,6 +118,7 @@ internal sealed class InterceptedRun : IInterception
             Environment.ExitCode = Environment.ExitCode == 0 ? 0 : exitCode;
             IEnumerable<object?> owned = _parts.Values.Concat(_handles.Select(static one => one?.Value));
             owned.OfType<IDisposable>().ToList().ForEach(static one => one.Dispose());
+            Part<OwnedMemory>().Release(scenario);
             PatchedRuntime.CountRuns(-1);
         }
     }
@@ -182,6 +184,7 @@ internal sealed class InterceptedRun : IInterception
 
         // The static constructor of these detours must not need one of them.
         RuntimeHelpers.RunClassConstructor(typeof(LoadDetours).TypeHandle);
+        RuntimeHelpers.RunClassConstructor(typeof(OwnedMemory).TypeHandle);
         RuntimeMembers.Field(RuntimeMembers.Type(PatchedFiles.AlwaysType), PatchedFiles.RunField).SetValue(null, detours);
         return detours;
     }
