@@ -51,6 +51,94 @@ public sealed class DurabilityTests
         },
         () => Assert.Equal((0, 1), (File.ReadAllBytes("/data")[0], File.ReadAllBytes(flushed)[1 << 16])));
 
+    [Fact]
+    public void The_flush_of_a_view_leaves_out_the_writes_beside_it() => AcrossPowerLoss(
+        static () =>
+        {
+            CreateDurably("/data", length: 3 << 16);
+            FileStream file = File.Open("/data", FileMode.Open);
+            RandomAccess.Write(file.SafeFileHandle, Enumerable.Repeat((byte)1, 3 << 16).ToArray(), 0);
+            MemoryMappedFile.CreateFromFile(file, null, 0, MemoryMappedFileAccess.ReadWrite, default, leaveOpen: true)
+                .CreateViewAccessor(1 << 16, 1).Flush();
+        },
+        static () => Assert.Equal([0, 1, 0], File.ReadAllBytes("/data").Chunk(1 << 16).Select(static part => part[0])));
+
+    [Theory]
+    [InlineData(29, 0)]
+    [InlineData(40, 1)]
+    public void Linux_writes_a_store_to_an_open_view_back(int seconds, byte expected) => AcrossPowerLoss(
+        () =>
+        {
+            CreateDurably("/data", length: 2);
+            MemoryMappedViewAccessor view = MemoryMappedFile.CreateFromFile("/data").CreateViewAccessor();
+            Thread.Sleep(TimeSpan.FromSeconds(77));
+            view.Write(0, (byte)1);
+            Thread.Sleep(TimeSpan.FromSeconds(seconds));
+            view.Write(1, (byte)1);
+        },
+        () => Assert.Equal([expected, 0], File.ReadAllBytes("/data")));
+
+    [Theory]
+    [InlineData("nothing", "kept kept/file old old/inner")]
+    [InlineData("time", "moved moved/file new new/inner")]
+    [InlineData("flush", "moved moved/file new new/inner new/inner/file")]
+    public void Folders_are_as_durable_as_the_names_of_files(string follows, string expected) => AcrossPowerLoss(
+        () =>
+        {
+            Array.ForEach(["/top/old/inner", "/top/kept"], static folder => Directory.CreateDirectory(folder));
+            CreateDurably("/top/kept/file", length: 1);
+            Thread.Sleep(TimeSpan.FromMinutes(1));
+            Directory.Delete("/top/old", recursive: true);
+            Directory.Move("/top/kept", "/top/moved");
+            Directory.CreateDirectory("/top/new/inner");
+            Thread.Sleep(follows == "time" ? 6000 : 0);
+            CreateDurably(follows == "flush" ? "/top/new/inner/file" : "/other", length: 1);
+        },
+        () => Assert.Equal(expected, string.Join(' ', Tree("/top"))));
+
+    [Fact]
+    public void No_power_loss_takes_a_file_or_a_folder_that_has_only_moved()
+    {
+        for (int seed = 1; seed <= 60; seed++)
+        {
+            AcrossPowerLoss(
+                () =>
+                {
+                    Array.ForEach(["/top/a/b", "/top/c/marked"], static folder => Directory.CreateDirectory(folder));
+                    Array.ForEach(["/top/a/b/file", "/top/c/marked/inner"], static path => CreateDurably(path, length: 1));
+                    MoveRandomly(new Random(seed));
+                },
+                static () => Assert.Equal(
+                    ["file", "inner", "marked"], Tree("/top").Select(Path.GetFileName).Where(static name => name!.Length > 3).Order()),
+                new DiskFaultOptions().PowerLoss, (ulong)seed);
+        }
+    }
+
+    [Theory]
+    [InlineData("nothing", false)]
+    [InlineData("time", true)]
+    [InlineData("flush", true)]
+    public void A_mode_is_as_durable_as_a_name(string follows, bool isKept) => AcrossPowerLoss(
+        () =>
+        {
+            using FileStream file = File.Create("/data");
+            file.Flush(flushToDisk: true);
+            File.SetAttributes("/data", FileAttributes.ReadOnly);
+            Thread.Sleep(follows == "time" ? 6000 : 0);
+            file.Flush(flushToDisk: follows == "flush");
+        },
+        () => Assert.Equal(isKept, new FileInfo("/data").IsReadOnly));
+
+    [Fact]
+    public void Shared_memory_is_lost_with_the_power() => AcrossPowerLoss(
+        static () =>
+        {
+            Array.ForEach(["/dev/shm/lost", "/dev/shm/moved"], static path => CreateDurably(path, length: 1));
+            File.Move("/dev/shm/moved", "/moved", overwrite: true);
+            Thread.Sleep(TimeSpan.FromHours(1));
+        },
+        static () => Assert.Equal((0, 1), (Directory.GetFiles("/dev/shm").Length, File.ReadAllBytes("/moved").Length)));
+
     [Theory]
     [InlineData(4, null)]
     [InlineData(20, "")]
@@ -192,6 +280,27 @@ public sealed class DurabilityTests
 
         AcrossPowerLoss(Boot, Boot);
         Assert.Equal(0, _boots);
+    }
+
+    private static IEnumerable<string> Tree(string root) => Directory.GetFileSystemEntries(root, "*", SearchOption.AllDirectories)
+        .Select(path => Path.GetRelativePath(root, path).Replace('\\', '/')).Order(StringComparer.Ordinal);
+
+    // The names of the folders that may be lost have at most three characters.
+    private static void MoveRandomly(Random random)
+    {
+        for (int step = 0; step < 15; step++)
+        {
+            string[] all = [.. Tree("/top").Select(static path => $"/top/{path}")], folders = ["/top", .. all.Where(Directory.Exists)];
+            (string entry, string folder) = (all[random.Next(all.Length)], folders[random.Next(folders.Length)]);
+            Action[] changes =
+            [
+                () => Directory.CreateDirectory($"{folder}/{step}"),
+                () => Directory.Move(entry, $"{folder}/{Path.GetFileName(entry)}"),
+                () => Directory.Move(entry, $"{folder}/{Path.GetFileName(entry)}"),
+                () => Directory.Delete(Path.GetFileName(entry).Length > 3 ? "/missing" : entry),
+            ];
+            Assert.True(Record.Exception(changes[random.Next(changes.Length)]) is null or IOException);
+        }
     }
 
     private static void CreateDurably(string path, long length)

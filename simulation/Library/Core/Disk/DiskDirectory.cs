@@ -27,6 +27,18 @@ internal sealed class DiskDirectory : DiskNode
         _unflushed.Add(change);
     }
 
+    /// <summary>The folders that a power loss could bring back to this one, and those that it has now.</summary>
+    internal IEnumerable<DiskDirectory> PossibleFolders() =>
+        _durable.Values.Concat(_unflushed.Select(static change => change.Node)).OfType<DiskDirectory>();
+
+    /// <summary>Forgets all names, as a file system in memory does without power.</summary>
+    internal void Clear()
+    {
+        _visible.Clear();
+        _durable.Clear();
+        _unflushed.Clear();
+    }
+
     /// <summary>Adds copies of this folder and of every node that it references, visible or not, to the map.</summary>
     internal void Fork(Dictionary<DiskNode, DiskNode> copies)
     {
@@ -40,6 +52,8 @@ internal sealed class DiskDirectory : DiskNode
             {
                 Fork(change.Node, copies);
             }
+
+            Array.ForEach(change.Needs ?? [], needed => Fork(needed.Folder, copies));
         }
     }
 
@@ -63,6 +77,7 @@ internal sealed class DiskDirectory : DiskNode
             {
                 Node = change.Node is null ? null : copies[change.Node],
                 Rename = change.Rename is null ? null : Fork(change.Rename, copies, renames),
+                Needs = change.Needs?.Select(needed => needed with { Folder = (DiskDirectory)copies[needed.Folder] }).ToArray(),
             });
         }
     }
@@ -96,7 +111,8 @@ internal sealed class DiskDirectory : DiskNode
                 rename.Target.Flush(rename.Sequence);
             }
 
-            Apply(_durable, change);
+            Array.ForEach(change.Needs ?? [], static needed => needed.Flush());
+            Persist(change);
             change.Rename?.Source?.Flush(change.Rename.RemovalSequence);
         }
     }
@@ -110,7 +126,8 @@ internal sealed class DiskDirectory : DiskNode
             covered++;
         }
 
-        int lost = (int)choose("disk.failed-flush.names", (uint)covered + 1);
+        int certain = _unflushed.FindLastIndex(change => change.IsOfFolder && change.Sequence <= mark) + 1;
+        int lost = (int)choose("disk.failed-flush.names", (uint)(covered - certain) + 1);
         if (covered > lost)
         {
             Flush(_unflushed[covered - lost - 1].Sequence);
@@ -130,7 +147,7 @@ internal sealed class DiskDirectory : DiskNode
         _unflushed.RemoveRange(0, dropped);
     }
 
-    /// <summary>Lowers <see cref="SurvivesTo"/> below a move whose other half will not survive. Returns true if it changed.</summary>
+    /// <summary>Lowers <see cref="SurvivesTo"/> below a change that needs one which is lost. Returns true if it changed.</summary>
     internal bool HoldBackRenames()
     {
         foreach (UnflushedName change in _unflushed)
@@ -140,8 +157,9 @@ internal sealed class DiskDirectory : DiskNode
                 break;
             }
 
-            if (change.Rename is { Dropped: false } rename && (change.Removed is not null ? !rename.Target.WillHold(rename.Sequence)
-                : rename.Source?.WillHold(rename.RemovalSequence) is false))
+            bool lacksOtherHalf = change.Rename is { Dropped: false } rename && (change.Removed is not null
+                ? !rename.Target.WillHold(rename.Sequence) : rename.Source?.WillHold(rename.RemovalSequence) is false);
+            if (lacksOtherHalf || Array.Exists(change.Needs ?? [], static needed => !needed.Folder.WillHold(needed.Sequence)))
             {
                 SurvivesTo = change.Sequence - 1;
                 return true;
@@ -163,7 +181,7 @@ internal sealed class DiskDirectory : DiskNode
         {
             UnflushedName change = _unflushed[index];
             string[] names = [.. new[] { change.Removed, change.Added }.OfType<string>()];
-            if (laterNames.Count > 0 && change.Rename is null && !laterNames.Overlaps(names))
+            if (laterNames.Count > 0 && change is { Rename: null, IsOfFolder: false } && !laterNames.Overlaps(names))
             {
                 candidates.Add(index);
             }
@@ -192,7 +210,7 @@ internal sealed class DiskDirectory : DiskNode
 
             if (change.Removed is null || change.Rename is not { Dropped: true })
             {
-                Apply(_durable, change);
+                Persist(change);
             }
         }
 
@@ -201,6 +219,15 @@ internal sealed class DiskDirectory : DiskNode
         foreach ((string name, DiskNode node) in _durable)
         {
             _visible.Add(name, node);
+        }
+    }
+
+    private void Persist(in UnflushedName change)
+    {
+        Apply(_durable, change);
+        if (change is { Mode: { } mode, Node.ModeChanges: { } modes } && change.Sequence > modes.DurableSequence)
+        {
+            (modes.Durable, modes.DurableSequence) = (mode, change.Sequence);
         }
     }
 

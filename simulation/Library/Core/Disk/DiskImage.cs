@@ -38,6 +38,7 @@ internal sealed partial class DiskImage
         IsFull = original.IsFull;
         HasFailedFlush = original.HasFailedFlush;
         ReordersNames = original.ReordersNames;
+        MemoryFolder = original.MemoryFolder;
     }
 
     internal long CapacityBytes { get; set; } = long.MaxValue;
@@ -50,6 +51,9 @@ internal sealed partial class DiskImage
 
     /// <summary>Whether a power loss may undo a change of a name, and keep later changes of other names in the same folder.</summary>
     internal bool ReordersNames { get; set; }
+
+    /// <summary>The folder whose content no power loss leaves, such as /dev/shm. Nothing moves between it and the others.</summary>
+    internal string? MemoryFolder { get; set; }
 
     /// <summary>Bytes used by files, rounded up to full pages.</summary>
     internal long BytesUsed => _pagesUsed * SparseBytes.PageBytes;
@@ -120,17 +124,7 @@ internal sealed partial class DiskImage
             return;
         }
 
-        if (from == to)
-        {
-            from.Change(new UnflushedName(++_sequence, oldName, newName, inode, Rename: null));
-        }
-        else
-        {
-            var rename = new RenameAcrossFolders(to, ++_sequence) { Source = isAtomic ? from : null };
-            to.Change(new UnflushedName(rename.Sequence, Removed: null, newName, inode, rename));
-            from.Change(new UnflushedName(++_sequence, oldName, Added: null, Node: null, rename));
-        }
-
+        MoveName(inode, source, target, isAtomic);
         if (replaced is DiskInode old)
         {
             Unlink(old);
@@ -169,7 +163,9 @@ internal sealed partial class DiskImage
     /// <summary>
     /// Durably creates the folder and its ancestors. As in a journal, this also flushes pending changes in each folder that gains an entry.
     /// </summary>
-    internal void CreateDirectory(string path)
+    /// <param name="path">The folder.</param>
+    /// <param name="isDurable">False if the new names need a flush, as those of files do.</param>
+    internal void CreateDirectory(string path, bool isDurable = true)
     {
         DiskDirectory directory = _root;
         string above = string.Empty;
@@ -190,8 +186,8 @@ internal sealed partial class DiskImage
                 }
 
                 inner = new DiskDirectory();
-                directory.Change(new UnflushedName(++_sequence, Removed: null, name, inner, Rename: null));
-                directory.Flush(_sequence);
+                directory.Change(new UnflushedName(++_sequence, Removed: null, name, inner, Rename: null) { IsOfFolder = true });
+                (isDurable ? directory : null)?.Flush(_sequence);
             }
 
             directory = inner;
@@ -233,15 +229,18 @@ internal sealed partial class DiskImage
     /// <summary>Applies a power loss. The chooser decides which unflushed changes survive.</summary>
     internal DiskLoss LosePower(DiskChooser choose)
     {
-        int namesLost = DecideNames(choose);
-        var directories = new List<DiskDirectory>();
-        Collect(_root, directories);
+        (MemoryFolder is null ? null : FindDirectory(MemoryFolder))?.Clear();
+        List<DiskDirectory> directories = PossibleFolders();
+        DiskNode[] withNewModes = [.. directories.SelectMany(static one => one.Unflushed)
+            .Where(static change => change.Mode is not null).Select(static change => change.Node!)];
+        int namesLost = DecideNames(directories, choose);
         foreach (DiskDirectory directory in directories)
         {
             namesLost += ReordersNames && directory.LoseOvertakenChange(choose) ? 1 : 0;
             directory.LosePower();
         }
 
+        Array.ForEach(withNewModes, static node => node.Mode = node.ModeChanges?.Durable);
         var loss = new DiskLoss(namesLost, 0, 0);
         foreach ((_, DiskInode inode) in Files())
         {
@@ -294,10 +293,8 @@ internal sealed partial class DiskImage
     }
 
     // The journal keeps a prefix of each folder's changes. A moved file keeps its old name until its new name is durable.
-    private int DecideNames(DiskChooser choose)
+    private static int DecideNames(List<DiskDirectory> directories, DiskChooser choose)
     {
-        var directories = new List<DiskDirectory>();
-        Collect(_root, directories);
         int lostInAll = 0;
         foreach (DiskDirectory directory in directories)
         {

@@ -117,10 +117,10 @@ internal sealed class DiskInode(long id) : DiskNode
         return fork;
     }
 
-    /// <summary>Makes every change up to the mark durable.</summary>
-    internal void Flush(long mark)
+    /// <summary>Makes every change up to the mark durable. With a range, that leaves out the bytes outside it.</summary>
+    internal void Flush(long mark, FileRange? range = null)
     {
-        int covered = CountUpTo(mark);
+        int covered = Cover(mark, range);
         for (int index = 0; index < covered; index++)
         {
             UnflushedChange change = _unflushed[index];
@@ -141,9 +141,9 @@ internal sealed class DiskInode(long id) : DiskNode
     /// Applies a failed flush. The chooser decides which covered changes become durable, and no later flush recovers the rest, because the
     /// kernel marks the pages clean. Readers still see the data until power loss.
     /// </summary>
-    internal DiskLoss FailFlush(long mark, DiskChooser choose)
+    internal DiskLoss FailFlush(long mark, DiskChooser choose, FileRange? range = null)
     {
-        int covered = CountUpTo(mark);
+        int covered = Cover(mark, range);
         DiskLoss loss = SurvivingChanges.Apply(this, covered, choose);
         Forget(covered);
         return loss;
@@ -184,6 +184,31 @@ internal sealed class DiskInode(long id) : DiskNode
 
         Durable[offset] = flipped;
         return true;
+    }
+
+    // Moves the changes that a flush covers to the start of the list, and counts them.
+    private int Cover(long mark, FileRange? range)
+    {
+        int count = CountUpTo(mark);
+        if (range is not var (start, end))
+        {
+            return count;
+        }
+
+        // A truncation becomes durable before the writes that stay. So they lose the bytes that it has removed.
+        List<UnflushedChange> inside = [], outside = [];
+        long kept = long.MaxValue;
+        for (int index = count - 1; index >= 0; index--)
+        {
+            UnflushedChange change = _unflushed[index];
+            kept = change.IsWrite ? kept : Math.Min(kept, change.Offset);
+            inside.AddRange(change.IsWrite ? change.Within(start, end) : [change]);
+            outside.AddRange([.. change.Within(end, kept), .. change.Within(0, Math.Min(start, kept))]);
+        }
+
+        _unflushed.RemoveRange(0, count);
+        _unflushed.InsertRange(0, Enumerable.Reverse(inside).Concat(Enumerable.Reverse(outside)));
+        return inside.Count;
     }
 
     private int CountUpTo(long mark)

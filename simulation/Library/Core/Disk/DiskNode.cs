@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A file or a folder. Only hosted programs use its attributes, and power loss does not revert them.</summary>
+/// <summary>A file or a folder. Only unmodified programs use its attributes, and a power loss can revert only its mode.</summary>
 internal abstract class DiskNode
 {
     internal DateTimeOffset? WrittenAt { get; set; }
@@ -12,6 +12,9 @@ internal abstract class DiskNode
 
     /// <summary>The Unix permission bits.</summary>
     internal int? Mode { get; set; }
+
+    /// <summary>Null while each change of the mode was durable at once.</summary>
+    internal ModeChanges? ModeChanges { get; set; }
 
     /// <summary>Null unless a program of an image has created or changed the node.</summary>
     internal (int User, int Group)? Owner { get; set; }

@@ -30,6 +30,9 @@ internal sealed class FlushDirectoryOperation(SimulatedDisk disk, string path) :
         else
         {
             directory.Flush(_mark);
+
+            // The file systems of Linux also persist the new folders above it, and all that has happened beside them.
+            Array.ForEach(Disk.Image.UnflushedNamesOf(Path), above => above.Folder.Flush(_mark));
         }
 
         Disk.Emit(TraceKind.Flush, 0, 0, Path, Stack);

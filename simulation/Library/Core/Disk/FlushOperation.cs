@@ -8,6 +8,9 @@ internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string
 {
     private readonly long _mark = inode.Mark;
 
+    /// <summary>Null for the whole file.</summary>
+    internal FileRange? Range { get; init; }
+
     internal override DiskFaultKind Error => DiskFaultKind.FailedFlush;
 
     internal override DiskInode? File => inode;
@@ -18,7 +21,7 @@ internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string
         if (Disk.Fails(this))
         {
             Disk.BeginFailedFlush();
-            inode.FailFlush(_mark, Disk.Choose);
+            inode.FailFlush(_mark, Disk.Choose, Range);
             throw new DiskException(
                 DiskError.InputOutput, Path, "the flush failed: what was written since the last one may be lost (simulated)");
         }
@@ -26,11 +29,11 @@ internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string
         if (Disk.Strikes(DiskFaultKind.IgnoredFlush, Path))
         {
             Disk.BeginFailedFlush();
-            inode.FailFlush(_mark, SimulatedDisk.LoseAll);
+            inode.FailFlush(_mark, SimulatedDisk.LoseAll, Range);
         }
         else
         {
-            inode.Flush(_mark);
+            inode.Flush(_mark, Range);
         }
 
         Disk.Emit(TraceKind.Flush, inode.Id, _mark, Path, Stack);

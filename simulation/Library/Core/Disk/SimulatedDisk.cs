@@ -184,7 +184,8 @@ public sealed partial class SimulatedDisk : MachineDevice
     }
 
     /// <summary>Lets the changes that a file or a folder has now become durable after a delay, even without a flush.</summary>
-    internal void WriteBackLater(DiskNode changed) => (_writeBack ??= new()).Note(changed, Image, _world.Scheduler.NowTicks);
+    internal void WriteBackLater(DiskNode changed, long ageTicks = 0) =>
+        (_writeBack ??= new()).Note(changed, Image, _world.Scheduler.NowTicks, ageTicks);
 
     /// <summary>Called before a flush loses changes. It cannot lose those that have been written back.</summary>
     internal void BeginFailedFlush()

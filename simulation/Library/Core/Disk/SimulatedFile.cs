@@ -60,7 +60,9 @@ internal sealed class SimulatedFile : IFile
         return _disk.Begin(_process, new WriteOperation(_disk, _inode, Path, offset, buffer), _disk.Faults.Write).End;
     }
 
-    public ValueTask FlushAsync(CancellationToken cancellationToken)
+    public ValueTask FlushAsync(CancellationToken cancellationToken) => FlushAsync(range: null, cancellationToken);
+
+    public ValueTask FlushAsync(FileRange? range, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
         {
@@ -69,7 +71,7 @@ internal sealed class SimulatedFile : IFile
 
         Enter();
         _process.DiskRules?.ChangeBegins(Path, cancellationToken);
-        return _disk.Begin(_process, new FlushOperation(_disk, _inode, Path), _disk.Faults.Flush).End;
+        return _disk.Begin(_process, new FlushOperation(_disk, _inode, Path) { Range = range }, _disk.Faults.Flush).End;
     }
 
     public ValueTask SetLengthAsync(long length, CancellationToken cancellationToken)

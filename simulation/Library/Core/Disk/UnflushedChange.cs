@@ -13,4 +13,12 @@ internal readonly record struct UnflushedChange(long Sequence, long Offset, int 
     internal bool IsWrite => BytesAt != -1;
 
     internal long End => Offset + Count;
+
+    /// <summary>Returns the part of a write that lies between two offsets; nothing if there is none.</summary>
+    internal UnflushedChange[] Within(long start, long end)
+    {
+        (start, end) = (Math.Max(start, Offset), Math.Min(end, End));
+        return start >= end ? []
+            : [this with { Offset = start, Count = (int)(end - start), BytesAt = BytesAt < 0 ? BytesAt : BytesAt + (int)(start - Offset) }];
+    }
 }

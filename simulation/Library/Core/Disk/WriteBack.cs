@@ -12,7 +12,11 @@ internal sealed class WriteBack
     private long _nextTicks;
 
     /// <summary>Notes that a file, or the names of a folder, have just changed.</summary>
-    internal void Note(DiskNode changed, DiskImage image, long nowTicks)
+    /// <param name="changed">The file or folder.</param>
+    /// <param name="image">Its disk.</param>
+    /// <param name="nowTicks">The time.</param>
+    /// <param name="ageTicks">How long ago the data of a file may have changed without notice.</param>
+    internal void Note(DiskNode changed, DiskImage image, long nowTicks, long ageTicks)
     {
         // This only bounds the list.
         if (nowTicks >= _nextTicks)
@@ -20,7 +24,7 @@ internal sealed class WriteBack
             CatchUp(nowTicks);
         }
 
-        _waiting.Add(changed is DiskInode file ? (nowTicks + DataTicks, file, file.Mark)
+        _waiting.Add(changed is DiskInode file ? (nowTicks - ageTicks + DataTicks, file, file.Mark)
             : (nowTicks + NamesTicks, changed, image.NamesMark));
     }
 

@@ -198,6 +198,7 @@ internal sealed partial class Scheduler
 
     private void FireNext()
     {
+        BeforeEvent?.Invoke(_events.NextDue);
         NowTicks = Math.Max(NowTicks, _events.NextDue);
         ScheduledEvent next = _firing = _events.Take();
         EventsFired++;

@@ -1,5 +1,6 @@
 // The views of a file are views of real memory without a file. A store makes no call, so the pages are compared with the file whenever
 // that could be noticed: before each other call on the file, and when a process ends. A changed page becomes an unflushed write.
+// They are also compared at the end of each period, so that Linux's write-back finds a store that no call follows.
 //
 // A thread may store to a view while the write of another is in flight. So the mapping remembers what the file had when it last looked,
 // and takes only the bytes that a call has changed since.
@@ -14,6 +15,9 @@ namespace SimGraph.Simulation.Interception.Files;
 /// <summary>The memory that all views of one file share, across the processes that use its disk.</summary>
 internal sealed unsafe class FileMapping : IDisposable
 {
+    /// <summary>A store counts as made at the start of its period. So it is durable after 30 to 40 s.</summary>
+    public const long PeriodTicks = 10 * TimeSpan.TicksPerSecond;
+
     private const int PageBytes = SparseBytes.PageBytes;
 
     private readonly SimulatedDisk _disk;
@@ -84,6 +88,11 @@ internal sealed unsafe class FileMapping : IDisposable
                 _disk.EmitWrite(offset, page, through.File.Path);
                 through.Program.Files.Touch(_inode);
             }
+        }
+
+        if (_knownMark != _inode.Mark)
+        {
+            _disk.WriteBackLater(_inode, ageTicks: through.Program.Machine.World.Scheduler.NowTicks % PeriodTicks);
         }
 
         Remember();

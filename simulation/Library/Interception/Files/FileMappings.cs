@@ -11,14 +11,24 @@ internal sealed class FileMappings : IDisposable
     private readonly Dictionary<DiskInode, FileMapping> _mappings = [];
     private readonly Dictionary<SafeHandle, MappedRange> _ranges = [];
     private readonly HashSet<Incarnation> _processes = [];
+    private readonly List<FileMapping> _inOrder = [];
+    private long _period;
 
     public FileMapping? Find(DiskInode? inode) => inode is null ? null : _mappings.GetValueOrDefault(inode);
 
     /// <summary>Returns null unless the handle is of an open map or view of a simulated file.</summary>
     public MappedRange? RangeOf(SafeHandle handle) => _ranges.GetValueOrDefault(handle);
 
-    public FileMapping Ensure(OpenedFile open, long capacity) =>
-        Find(open.File.Inode) ?? (_mappings[open.File.Inode!] = new(open.Program.Machine.Disk, open.File.Inode!, capacity));
+    public FileMapping Ensure(OpenedFile open, long capacity)
+    {
+        if (Find(open.File.Inode) is not { } mapping)
+        {
+            _inOrder.Add(_mappings[open.File.Inode!] = mapping = new(open.Program.Machine.Disk, open.File.Inode!, capacity));
+            open.Program.Machine.World.Scheduler.BeforeEvent ??= StoreAtEndOfPeriod;
+        }
+
+        return mapping;
+    }
 
     public void Add(MappedRange range)
     {
@@ -53,9 +63,20 @@ internal sealed class FileMappings : IDisposable
 
     public void Dispose()
     {
-        _mappings.Values.ToList().ForEach(static mapping => mapping.Dispose());
+        _inOrder.ForEach(static mapping => mapping.Dispose());
+        _inOrder.Clear();
         _mappings.Clear();
         _ranges.Clear();
+    }
+
+    // The stores for which the disk has no space stay in memory.
+    private void StoreAtEndOfPeriod(long nextTicks)
+    {
+        if (nextTicks / FileMapping.PeriodTicks > _period)
+        {
+            _period = nextTicks / FileMapping.PeriodTicks;
+            _inOrder.ForEach(static mapping => mapping.Store());
+        }
     }
 
     private void Remove(MappedRange range)
@@ -72,6 +93,7 @@ internal sealed class FileMappings : IDisposable
         if (mapping.Ranges is [])
         {
             _mappings.Remove(range.File.File.Inode!);
+            _inOrder.Remove(mapping);
             using var real = new RealScope();
             mapping.Dispose();
         }

@@ -1,6 +1,7 @@
 using System.IO.MemoryMappedFiles;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Simulation.Interception.Files;
 
@@ -15,6 +16,8 @@ internal sealed record MappedRange(
     SafeHandle Handle, SafeFileHandle FileHandle, OpenedFile File, long Start, long End, MemoryMappedFileAccess Access)
 {
     public bool IsWritableView => Handle is SafeMemoryMappedViewHandle && Writes(Access);
+
+    public FileRange Pages => new(Start & -SparseBytes.PageBytes, (End + SparseBytes.PageBytes - 1) & -SparseBytes.PageBytes);
 
     /// <summary>Whether stores reach the file.</summary>
     public static bool Writes(MemoryMappedFileAccess access) =>

@@ -57,14 +57,15 @@ internal static class MappingDetours
         return result is not null;
     }
 
-    // The stores to other views of the file stay in memory, unless a call has noticed them.
+    // As msync does, it flushes only the pages of the view.
     [Replaces(View, "Flush")]
     private static void Flush(object view)
     {
         if (Mappings.RangeOf(HandleOf(view)) is { Access: not CopyOnWrite, File.File.IsWritable: true } range && range.Start < range.End)
         {
             FileCalls.Check(range.File.Mapping!.Store(range.Start, range.End, range.File), range.File.Path);
-            FileCalls.Run(range.File.File.Inode!.Unflushed.Count > 0 ? FileCalls.Overlay.Flush(range.File.File) : default, range.File.Path);
+            bool isClean = range.File.File.Inode!.Unflushed.Count == 0;
+            FileCalls.Run(isClean ? default : FileCalls.Overlay.Flush(range.File.File, range.Pages), range.File.Path);
         }
     }
 

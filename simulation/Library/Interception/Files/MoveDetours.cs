@@ -25,7 +25,13 @@ internal static class MoveDetours
     {
         if (overwrites)
         {
-            Check(PathCalls.Rename(source, target), target);
+            int error = PathCalls.Rename(source, target);
+            Check(error == ErrorNumber.CrossDevice ? 0 : error, target);
+            if (error == ErrorNumber.CrossDevice)
+            {
+                Copy(source, target, overwrites: true);
+                Delete(source);
+            }
         }
         else if (NodeOf(source) is not { } moved || NodeOf(target)?.Number is { } other && other != moved.Number
             || PathCalls.Rename(source, target) != 0)

@@ -99,13 +99,16 @@ internal static class PathCalls
         int[] errors = [CheckParent(source), CheckParent(target), ResolveName(source, out string from)];
         return Array.Find(errors, static error => error != 0) is var first and not 0 ? first
             : !Overlay.Exists(from) ? ErrorNumber.NoSuchFile
-            : Change(target, to => IsNoFolder(source, from) || IsNoFolder(target, from) ? FileOperation.Ends(ErrorNumber.NotDirectory)
+            : Change(target, to => CrossesDevices(from, to) ? FileOperation.Ends(ErrorNumber.CrossDevice)
+                : IsNoFolder(source, from) || IsNoFolder(target, from) ? FileOperation.Ends(ErrorNumber.NotDirectory)
                 : Overlay.Rename(from, to));
     }
 
     public static int Link(string source, string target) =>
         Resolve(source, followsLast: false, out string from) is var error and not 0 ? error
-            : !Overlay.Exists(from) ? ErrorNumber.NoSuchFile : AddName(target, to => Overlay.CreateHardLink(from, to));
+            : !Overlay.Exists(from) ? ErrorNumber.NoSuchFile
+            : AddName(target, to => CrossesDevices(from, to) ? FileOperation.Ends(ErrorNumber.CrossDevice)
+                : Overlay.CreateHardLink(from, to));
 
     public static int MakeSymbolicLink(string path, string target) => AddName(path, place => Overlay.CreateSymbolicLink(place, target));
 
@@ -115,6 +118,9 @@ internal static class PathCalls
 
     private static int CheckParent(string path) =>
         OpenFolder(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(path)) ?? path, out _);
+
+    private static bool CrossesDevices(string from, string to) =>
+        MachineFiles.IsWithin(from, KernelFiles.SharedMemory) != MachineFiles.IsWithin(to, KernelFiles.SharedMemory);
 
     // A final slash demands a folder.
     private static bool IsNoFolder(string path, string place) =>

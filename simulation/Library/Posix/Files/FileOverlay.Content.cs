@@ -121,19 +121,23 @@ internal sealed partial class FileOverlay
     }
 
     /// <summary>Flushes a file together with its name (see <see cref="HostedFile.HasDurableName"/>), or the names of a folder.</summary>
-    public FileOperation Flush(HostedFile open) => FileOperation.Waits(async () =>
+    /// <param name="open">The file or folder.</param>
+    /// <param name="range">The bytes that <c>msync</c> flushes; null for all.</param>
+    public FileOperation Flush(HostedFile open, FileRange? range = null) => FileOperation.Waits(async () =>
     {
-        if (open is not { File: { } file, Inode: { } inode })
+        if (open is not { File: SimulatedFile file, Inode: { } inode })
         {
             await FlushFolderAsync(open.Path);
+            NodeOf(open)?.ModeChanges?.Latest.Flush();
             return 0;
         }
 
         if (inode.Unflushed.Count > 0 || !IsCached(DiskFaultKind.FailedFlush, open.Path))
         {
-            await file.FlushAsync(CancellationToken.None);
+            await file.FlushAsync(range, CancellationToken.None);
         }
 
+        inode.ModeChanges?.Latest.Flush();
         if (!open.HasDurableName)
         {
             // The file or its folder may have been renamed since the file was opened.
@@ -260,8 +264,9 @@ internal sealed partial class FileOverlay
     // A folder that exists only in the lower layer, or no longer, has nothing to flush.
     private async ValueTask FlushFolderAsync(string folder)
     {
-        if (Machine.Disk.Image.FindDirectory(folder) is not { } names
-            || (names.Unflushed.Count == 0 && IsCached(DiskFaultKind.FailedDirectoryFlush, folder)))
+        DiskImage image = Machine.Disk.Image;
+        if (image.FindDirectory(folder) is not { } names
+            || (names.Unflushed.Count == 0 && image.UnflushedNamesOf(folder) is [] && IsCached(DiskFaultKind.FailedDirectoryFlush, folder)))
         {
             return;
         }

@@ -8,7 +8,7 @@ internal sealed partial class FileOverlay
 {
     public FileOperation CreateFolder(string place, int mode) => Create(place, InotifyMask.IsFolder, image =>
     {
-        image.CreateDirectory(place);
+        image.CreateDirectory(place, isDurable: !HasJournal);
         Initialize(image.FindDirectory(place), mode);
     });
 
@@ -43,7 +43,7 @@ internal sealed partial class FileOverlay
 
         int error = HasEntries(place) && !IsReadOnly(place) ? ErrorNumber.DirectoryNotEmpty : PrepareRemoval(place);
         return error != 0 ? FileOperation.Ends(error)
-            : Change(place, InotifyMask.Deleted | InotifyMask.IsFolder, image => image.MoveDirectory(place, target: null));
+            : Change(place, InotifyMask.Deleted | InotifyMask.IsFolder, image => image.MoveDirectory(place, target: null, !HasJournal));
     }
 
     public FileOperation Rename(string source, string target)
@@ -63,7 +63,11 @@ internal sealed partial class FileOverlay
         return error != 0 || isSame ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
         {
             await CopyUpParentAsync(target);
-            await Disk.ChangeNamesAsync(source, image => Move(image, source, target, isFolder));
+            await Disk.ChangeNamesAsync(source, image =>
+            {
+                Move(image, source, target, isFolder);
+                WriteBackNamesLater(source);
+            });
 
             // No two renames end in the same step.
             int cookie = (int)Machine.World.Scheduler.Steps;
@@ -84,10 +88,10 @@ internal sealed partial class FileOverlay
 
         if (image.FindDirectory(source) is not null && image.FindDirectory(target) is not null)
         {
-            image.MoveDirectory(target, target: null);
+            image.MoveDirectory(target, target: null, isDurable: !HasJournal);
         }
 
-        image.MoveDirectory(source, target);
+        image.MoveDirectory(source, target, isDurable: !HasJournal);
     }
 
     private int PrepareRemoval(string place) => Exists(place) ? CopyUpTree(place, discards: true) : ErrorNumber.NoSuchFile;
@@ -127,10 +131,23 @@ internal sealed partial class FileOverlay
     private FileOperation Change(string place, InotifyMask what, Action<DiskImage> change) =>
         IsReadOnly(place) ? FileOperation.Ends(ErrorNumber.ReadOnlyFileSystem) : FileOperation.Waits(async () =>
         {
-            await Disk.ChangeNamesAsync(place, change);
+            await Disk.ChangeNamesAsync(place, image =>
+            {
+                change(image);
+                WriteBackNamesLater(place);
+            });
             Notify(place, what);
             return 0;
         });
+
+    // A call can take effect after its process has crashed, and then never reports its change.
+    private void WriteBackNamesLater(string place)
+    {
+        if (HasJournal && Machine.Disk.Image.FindDirectory(DiskPath.DirectoryOf(place)) is { } folder)
+        {
+            Machine.Disk.WriteBackLater(folder);
+        }
+    }
 
     // Creates the parent folder if so far it exists only in the lower layer.
     private ValueTask CopyUpParentAsync(string place) =>

@@ -24,7 +24,10 @@ internal sealed partial class FileOverlay(MachineProgram program)
     /// <summary>Whether calls that need only the caches of Linux take no time, as long as no fault can strike them.</summary>
     public bool UsesCaches { get; set; }
 
-    /// <summary>Whether changes become durable after the usual delays of ext4, and a move between folders as a whole.</summary>
+    /// <summary>
+    /// Whether changes become durable after the usual delays of ext4, and a move between folders as a whole. Otherwise folders and modes
+    /// are durable at once, and all else only after a flush.
+    /// </summary>
     public bool HasJournal { get; set; }
 
     private Machine Machine => program.Machine;
@@ -102,7 +105,14 @@ internal sealed partial class FileOverlay(MachineProgram program)
             return node is null ? MissingError(place) : ErrorNumber.ReadOnlyFileSystem;
         }
 
+        int? former = node.Mode;
         change(node);
+        if (HasJournal && node.Mode != former && Machine.Disk.Image.FindDirectory(DiskPath.DirectoryOf(place)) is { } folder)
+        {
+            Machine.Disk.Image.NoteMode(node, folder, former);
+            Machine.Disk.WriteBackLater(folder);
+        }
+
         node.ChangedAt = Machine.Clock.WallTime;
         Notify(place, InotifyMask.Attributes | (node is DiskDirectory ? InotifyMask.IsFolder : InotifyMask.None));
         return 0;

@@ -99,6 +99,33 @@ public sealed class DiskModelTests
     });
 
     [Fact]
+    public void The_flush_of_a_range_persists_it_and_leaves_the_rest_to_a_later_one() => DiskChoices.Check(500, 150, choices =>
+    {
+        DiskInode inode = NewFile(out DiskImage image);
+        var history = new FileHistory();
+        (int start, int length) = (0, 0);
+        for (int change = choices.Next(20); change >= 0; change--)
+        {
+            ChangeOne(inode, history, choices);
+            if (change == 0 || choices.Next(4) == 3)
+            {
+                (start, length) = (choices.Next(6) * 512, choices.Next(4) * 512);
+                inode.Flush(inode.Mark, new FileRange(start, start + length));
+            }
+        }
+
+        // The file may end before the range, if only the writes beyond it have made it longer.
+        DiskImage fork = image.Fork(out _);
+        fork.LosePower(choices.Chooser());
+        byte[] RangeOf(DiskInode file) => [.. Read(file).Concat(new byte[start + length]).Skip(start).Take(length)];
+        Assert.Equal(RangeOf(inode), RangeOf(fork.Find("file")!));
+
+        inode.Flush(inode.Mark);
+        image.LosePower(SimulatedDisk.LoseAll);
+        history.AssertVisible(Read(inode));
+    });
+
+    [Fact]
     public void A_surviving_truncation_also_persists_the_sector_that_it_ends_in()
     {
         DiskInode inode = NewFile(out DiskImage image);
