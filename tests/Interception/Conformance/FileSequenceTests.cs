@@ -15,6 +15,9 @@ public sealed class FileSequenceTests
     public void Mapped_files_behave_as_real_ones() => Sequence.Compare<MapSequence>(100);
 
     [Fact]
+    public void The_handles_of_a_pipe_behave_as_real_ones() => Sequence.Compare<PipeSequence>(100);
+
+    [Fact]
     public void A_watcher_gets_the_events_of_a_real_one() => Sequence.Compare<WatcherSequence>(30);
 
     [Fact]

@@ -12,6 +12,9 @@ internal static class FileCalls
 
     public const int Umask = 0b000_010_010;
 
+    /// <summary>What most calls wait for.</summary>
+    public const string Disk = "the disk";
+
     public static FileOverlay Overlay => InterceptedRun.Current.Part<Watchers>().Observe(InterceptedRun.Current.Process.Program);
 
     public static int Masked(int mode) => mode & ~Umask;
@@ -24,8 +27,8 @@ internal static class FileCalls
         Wait(operation) is var result && result < 0 ? throw ExceptionOf((int)-result, path) : result;
 
     /// <summary>Blocks until an operation has ended, and returns its result or a negated errno.</summary>
-    public static long Wait(FileOperation operation) =>
-        operation.Work is null ? operation.Result : InterceptedRun.Current.Waits.Await("the disk", StartAsync(operation));
+    public static long Wait(FileOperation operation, string subject = Disk) =>
+        operation.Work is null ? operation.Result : InterceptedRun.Current.Waits.Await(subject, StartAsync(operation));
 
     /// <summary>
     /// Starts an operation, whose result is a negated errno if it fails. Like work of the pool, it belongs to the process.
@@ -85,6 +88,7 @@ internal static class FileCalls
         ErrorNumber.InvalidArgument => "Invalid argument",
         ErrorNumber.NoSpace => "No space left on device",
         ErrorNumber.ReadOnlyFileSystem => "Read-only file system",
+        ErrorNumber.BrokenPipe => "Broken pipe",
         ErrorNumber.DirectoryNotEmpty => "Directory not empty",
         ErrorNumber.TooManyLinks => "Too many levels of symbolic links",
         _ => "Input/output error",

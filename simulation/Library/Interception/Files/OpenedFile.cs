@@ -5,7 +5,7 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Simulation.Interception.Files;
 
-/// <summary>What a simulated <c>SafeFileHandle</c> stands for: a file or a folder of the disk, or a file of the kernel.</summary>
+/// <summary>What a simulated <c>SafeFileHandle</c> stands for: a file or folder of the disk, a file of the kernel, or a pipe.</summary>
 internal sealed class OpenedFile(MachineProgram program, HostedFile file, string path)
 {
     public MachineProgram Program => program;
@@ -20,9 +20,12 @@ internal sealed class OpenedFile(MachineProgram program, HostedFile file, string
     /// <summary>The content of a file of /proc at the time of its opening; null for other files.</summary>
     public byte[]? Text { get; init; }
 
+    public PipeEnd? Pipe { get; init; }
+
     public bool IsDevice => file.Inode is null && MemoryDevices.Places.Contains(file.Path);
 
-    public NodeStatus? Status => file.Inode is { } inode ? FileOverlay.StatusOf(inode, file.Path) : PathCalls.StatusAt(file.Path);
+    public NodeStatus? Status =>
+        file.Inode is { } inode ? FileOverlay.StatusOf(inode, file.Path) : Pipe?.Status ?? PathCalls.StatusAt(file.Path);
 
     /// <summary>The memory in which the file is mapped; null if it is not.</summary>
     public FileMapping? Mapping => InterceptedRun.Current.Part<FileMappings>().Find(file.Inode);
@@ -31,7 +34,7 @@ internal sealed class OpenedFile(MachineProgram program, HostedFile file, string
     public long Run(Func<HostedFile, FileOperation> begin)
     {
         FileCalls.Check(Mapping?.Store() ?? 0, path);
-        long result = FileCalls.Wait(begin(file));
+        long result = FileCalls.Wait(begin(file), Pipe is null ? FileCalls.Disk : "a pipe");
         Mapping?.Load();
         return result >= 0 ? result : throw FileCalls.ExceptionOf((int)-result, path);
     }
@@ -43,7 +46,7 @@ internal sealed class OpenedFile(MachineProgram program, HostedFile file, string
     {
         if (!file.IsReadable || (Text is null && !IsDevice))
         {
-            return FileCalls.Overlay.Read(file, offset, target);
+            return Pipe?.Read(target) ?? FileCalls.Overlay.Read(file, offset, target);
         }
 
         ReadOnlySpan<byte> rest = Text.AsSpan((int)Math.Min(offset, Text?.Length ?? 0));
@@ -54,7 +57,7 @@ internal sealed class OpenedFile(MachineProgram program, HostedFile file, string
 
     public FileOperation Write(long offset, ReadOnlyMemory<byte> bytes) => bytes.IsEmpty ? default
         : IsDevice && file.IsWritable ? new(MemoryDevices.Write(file.Path, bytes.Length), Work: null)
-        : FileCalls.Overlay.Write(file, offset, bytes, mayBeShort: false);
+        : Pipe?.Write(bytes) ?? FileCalls.Overlay.Write(file, offset, bytes, mayBeShort: false);
 
     /// <summary>Returns an errno, or 0.</summary>
     public int ChangeAttributes(Action<DiskNode> change)

@@ -46,8 +46,7 @@ internal static class OpeningDetours
         if (access == FileAccess.Read && !deletes && !KernelTexts.IsOfKernel(place) && !MachineFiles.Exists(Current.Process.Machine, place)
             && Overlay.Lower.Describe(place) is { Status.Type: NodeStatus.Regular } real)
         {
-            CountOpening(path, failure: null);
-            return FileDetours.OpenReal(path, real.RealPath);
+            return OpenReal(new(Current.Process.Program, new HostedFile(place, file: null, inode: null), path), real.RealPath, share);
         }
 
         OpenedFile open = OpenPlace(path, place, flags, (int?)permissions ?? Permissions);
@@ -76,6 +75,27 @@ internal static class OpeningDetours
     [Replaces("System.IO.File", "OpenNullHandle")]
     private static SafeFileHandle OpenNull() =>
         FileDetours.HandleOf(OpenPlace($"/{MemoryDevices.Null}", MemoryDevices.Null, OpenFlags.ReadWrite, Permissions));
+
+    // Only the first run executes a static constructor for the real process, so that takes no lock.
+    private static SafeFileHandle OpenReal(OpenedFile open, string realPath, FileShare share)
+    {
+        int held = TakesLocks && !StaticFields.IsInSharedInitializer ? LockFor(share) : 0;
+        Exception? failure = held == 0 || open.Program.Shared.Locks.TryChange(open.Program, open.File, held, namesCaller: false) ? null
+            : ExceptionOf(ErrorNumber.TryAgain, open.Path);
+        CountOpening(open.Path, failure);
+        try
+        {
+            return failure is null ? FileDetours.OpenReal(open, realPath, held) : throw failure;
+        }
+        catch (UnauthorizedAccessException)
+        {
+            open.Program.Shared.Locks.Release(open.File);
+            throw;
+        }
+    }
+
+    // As on Linux, only FileShare.None takes an exclusive lock.
+    private static int LockFor(FileShare share) => share == FileShare.None ? ExclusiveLock : SharedLock;
 
     private static int Resolve(string path, int flags, out string place)
     {
@@ -111,9 +131,7 @@ internal static class OpeningDetours
 
     private static void Prepare(OpenedFile open, FileMode mode, FileShare share, long preallocation)
     {
-        // As on Linux, only FileShare.None takes an exclusive lock.
-        if (open.Text is null && TakesLocks
-            && !open.Program.Shared.Locks.TryChange(open.Program, open.File, share == FileShare.None ? ExclusiveLock : SharedLock))
+        if (open.Text is null && TakesLocks && !open.Program.Shared.Locks.TryChange(open.Program, open.File, LockFor(share)))
         {
             throw ExceptionOf(ErrorNumber.TryAgain, open.Path);
         }

@@ -22,6 +22,12 @@ internal static class RangeLockDetours
     [Replaces(FileDetours.Streams, "Lock")]
     private static void Lock(SafeFileHandle handle, bool canWrite, long position, long length)
     {
+        // Only a file of the disk has locks on ranges. One that is too large to be copied can have no writer either.
+        if (InterceptedRun.Current.Part<RealReaders>().Find(handle) is { File: { Inode: null } real })
+        {
+            _ = FileCalls.Overlay.CopyUp(real.Path);
+        }
+
         if (RangeOf(handle, position, length, isExclusive: canWrite) is not { } range)
         {
             return;
@@ -45,7 +51,7 @@ internal static class RangeLockDetours
         }
     }
 
-    // No process can lock a real file for writing, because it would have opened a copy. A length of 0 means all that follows.
+    // A length of 0 means all that follows.
     private static RecordLocks.Range? RangeOf(SafeFileHandle handle, long position, long length, bool isExclusive) =>
         FileDetours.Find(handle) is not { File.Inode: not null } open ? null
             : new(open.Program, ProcessId: 0, open.File, position, length == 0 || length > long.MaxValue - position ? long.MaxValue

@@ -15,7 +15,9 @@ namespace SimGraph.Simulation.Interception.Native;
 /// <summary>The simulated functions of the C library for files, and their counterparts on Windows.</summary>
 internal static unsafe class LibcFiles
 {
-    private const int BadAddress = 14, OpenExisting = 3;
+    public const int BadAddress = 14;
+
+    private const int OpenExisting = 3;
 
     // These flags have the same numbers on all processors, but only on Linux.
     private const int CommonFlags = OpenFlags.Create | OpenFlags.Exclusive | OpenFlags.Truncate | OpenFlags.Append | OpenFlags.DataSync;
@@ -59,7 +61,23 @@ internal static unsafe class LibcFiles
         return -1;
     }
 
-    private static bool IsSimulated(object? descriptor) => Run.HandleOf(Marshalling.NumberOf(descriptor)) is SafeFileHandle;
+    /// <summary>Executes a function that was called through its address. No exception may leave it, so its thread ends later.</summary>
+    public static long Guard(Func<long> call)
+    {
+        try
+        {
+            return PatchedRuntime.Current is null ? Fail(ErrorNumber.NotImplemented) : call();
+        }
+        catch (RunEndedException)
+        {
+            return Fail(ErrorNumber.InputOutput);
+        }
+    }
+
+    private static bool IsSimulated(object? descriptor) => HandleOf(Marshalling.NumberOf(descriptor)) is not null;
+
+    private static SafeFileHandle? HandleOf(nint descriptor) =>
+        Run.HandleOf(descriptor) as SafeFileHandle ?? Run.Part<RealReaders>().HandleOf(descriptor);
 
     private static int OpenOnWindows(string? path, NativeArguments arguments) =>
         arguments.Int(4) == OpenExisting || Directory.Exists(path) ? Open(path, Directory.Exists(path) ? 0 : OpenFlags.ReadWrite, mode: 0)
@@ -90,8 +108,7 @@ internal static unsafe class LibcFiles
 
     private static int Use(int descriptor, bool closes) => Try(() =>
     {
-        SafeFileHandle handle = Run.HandleOf(descriptor) as SafeFileHandle
-            ?? throw Run.Refuse("flushes or closes a descriptor that is no open file of this run");
+        SafeFileHandle handle = HandleOf(descriptor) ?? throw Run.Refuse("flushes or closes a descriptor that is no open file of this run");
         (closes ? static one => one.Dispose() : (Action<SafeFileHandle>)RandomAccess.FlushToDisk)(handle);
         return 0;
     });
@@ -108,25 +125,12 @@ internal static unsafe class LibcFiles
         }
     }
 
-    // No exception may leave a function that was called through its address. The thread ends at its next wait instead.
-    private static int Guard(Func<int> call)
-    {
-        try
-        {
-            return PatchedRuntime.Current is null ? Fail(ErrorNumber.NotImplemented) : call();
-        }
-        catch (RunEndedException)
-        {
-            return Fail(ErrorNumber.InputOutput);
-        }
-    }
+    [UnmanagedCallersOnly]
+    private static int OpenByAddress(nint path, int flags, int mode) => (int)Guard(() => Open(Marshal.PtrToStringUTF8(path), flags, mode));
 
     [UnmanagedCallersOnly]
-    private static int OpenByAddress(nint path, int flags, int mode) => Guard(() => Open(Marshal.PtrToStringUTF8(path), flags, mode));
+    private static int FlushByAddress(int descriptor) => (int)Guard(() => Use(descriptor, closes: false));
 
     [UnmanagedCallersOnly]
-    private static int FlushByAddress(int descriptor) => Guard(() => Use(descriptor, closes: false));
-
-    [UnmanagedCallersOnly]
-    private static int CloseByAddress(int descriptor) => Guard(() => Use(descriptor, closes: true));
+    private static int CloseByAddress(int descriptor) => (int)Guard(() => Use(descriptor, closes: true));
 }

@@ -3,6 +3,7 @@ using System.Text;
 using SimGraph.Posix;
 using SimGraph.Posix.Libraries;
 using SimGraph.Simulation.Interception.Threads;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Native;
 
@@ -30,6 +31,62 @@ internal static unsafe class LibcProcess
     /// <summary>Whether the calls of a function that are not simulated only read a fact about the computer.</summary>
     public static bool MayBeReal(string function) => function is "uname" or "sysconf";
 
+    /// <summary>Returns the address of a simulated function; 0 if there is none.</summary>
+    public static nint AddressOf(string function) => OperatingSystem.IsWindows() ? 0 : function switch
+    {
+        "getpid" => (nint)(delegate* unmanaged<int>)&GetProcessByAddress,
+        "gettid" when OperatingSystem.IsLinux() => (nint)(delegate* unmanaged<int>)&GetThreadByAddress,
+        "sched_getcpu" when OperatingSystem.IsLinux() => (nint)(delegate* unmanaged<int>)&GetProcessorByAddress,
+        "gethostname" => (nint)(delegate* unmanaged<nint, nint, int>)&GetNameByAddress,
+        "time" => (nint)(delegate* unmanaged<nint, long>)&ReadSecondsByAddress,
+        "uname" => (nint)(delegate* unmanaged<nint, int>)&DescribeSystemByAddress,
+        "sysconf" => (nint)(delegate* unmanaged<int, long>)&GetSettingByAddress,
+        _ => 0,
+    };
+
+    // An address may outlive its run in a shared field. These functions change nothing, so the real one answers then.
+    private static long Call(string function, nint first = 0, nint second = 0)
+    {
+        if (PatchedRuntime.Current is null || Find(function, first) is not { } answer)
+        {
+            return CallReally(function, first, second);
+        }
+
+        return LibcFiles.Guard(() =>
+        {
+            long* arguments = stackalloc long[] { first, second };
+            return answer(new NativeArguments(arguments));
+        });
+    }
+
+    private static long CallReally(string function, nint first, nint second = 0)
+    {
+        nint real = InterceptedRun.Really(() => NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), function));
+        return ((delegate* unmanaged<nint, nint, long>)real)(first, second);
+    }
+
+    [UnmanagedCallersOnly]
+    private static int GetProcessByAddress() => (int)Call("getpid");
+
+    [UnmanagedCallersOnly]
+    private static int GetThreadByAddress() => (int)Call("gettid");
+
+    [UnmanagedCallersOnly]
+    private static int GetProcessorByAddress() => (int)Call("sched_getcpu");
+
+    [UnmanagedCallersOnly]
+    private static int GetNameByAddress(nint target, nint capacity) =>
+        target == 0 ? LibcFiles.Fail(LibcFiles.BadAddress) : (int)Call("gethostname", target, capacity);
+
+    [UnmanagedCallersOnly]
+    private static long ReadSecondsByAddress(nint target) => Call("time", target);
+
+    [UnmanagedCallersOnly]
+    private static int DescribeSystemByAddress(nint target) => (int)Call("uname", target);
+
+    [UnmanagedCallersOnly]
+    private static long GetSettingByAddress(int name) => Call("sysconf", name);
+
     private static bool IsBuffer(object? argument) => argument is byte[] or StringBuilder or (nint and not (nint)0);
 
     private static long CopyName(Span<byte> target) =>
@@ -44,8 +101,7 @@ internal static unsafe class LibcProcess
     // The second field is the name of the host.
     private static long DescribeSystem(NativeArguments arguments)
     {
-        nint real = InterceptedRun.Really(static () => NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "uname"));
-        _ = ((delegate* unmanaged<byte*, int>)real)(arguments.Bytes(0));
+        _ = CallReally("uname", (nint)arguments[0]);
         var name = new Span<byte>(arguments.Bytes(0) + FieldBytes, FieldBytes);
         name.Clear();
         return CopyName(name);

@@ -11,7 +11,11 @@ internal sealed class FileLocks
     private readonly List<Held> _held = [];
 
     /// <summary>Takes or releases a lock. Returns false if another owner holds a conflicting lock.</summary>
-    public bool TryChange(MachineProgram process, SeekableFile file, int operation)
+    /// <param name="process">The owner.</param>
+    /// <param name="file">Its open file.</param>
+    /// <param name="operation">That of <c>flock</c>.</param>
+    /// <param name="namesCaller">Whether a report may name the line of this call. To find that, .NET opens the files of symbols.</param>
+    public bool TryChange(MachineProgram process, SeekableFile file, int operation, bool namesCaller = true)
     {
         Release(file);
         if ((operation & Unlock) != 0)
@@ -25,7 +29,7 @@ internal sealed class FileLocks
             return false;
         }
 
-        _held.Add(new Held(process, file, (operation & Exclusive) != 0, process.Machine.World.Now, CallerOf(process)));
+        _held.Add(new Held(process, file, (operation & Exclusive) != 0, process.Machine.World.Now, namesCaller ? CallerOf(process) : null));
         return true;
     }
 

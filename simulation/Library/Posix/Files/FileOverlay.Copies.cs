@@ -1,5 +1,5 @@
 // A real file or folder is copied when a program changes, moves or deletes it; a copy of more than 256 MiB or 10,000 entries fails with
-// EROFS. Descriptors that were already open, and other real links to the file, keep the old content.
+// EROFS. Other real links to the file keep the old content, and so do the open descriptors of a hosted program.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -29,7 +29,7 @@ internal sealed partial class FileOverlay
     /// <param name="place">The place.</param>
     /// <param name="followsLink">Whether a real link is replaced by a copy of its target.</param>
     /// <param name="discards">Whether the content is about to be discarded, so that a file may have any length.</param>
-    private int CopyUp(string place, bool followsLink = false, bool discards = false)
+    public int CopyUp(string place, bool followsLink = false, bool discards = false)
     {
         if (MachineFiles.Node(Machine, place) is { } present)
         {
@@ -63,6 +63,11 @@ internal sealed partial class FileOverlay
             if (copy is DiskInode)
             {
                 LowerFiles.ReplacedOn(image).Add(place);
+            }
+
+            if (status.Type == NodeStatus.Regular && !isTooLong)
+            {
+                Lower.NoteCopy(place);
             }
 
             return 0;

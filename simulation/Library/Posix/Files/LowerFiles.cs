@@ -87,6 +87,11 @@ internal class LowerFiles(Machine machine, SharedKernel kernel)
     /// <summary>The errno for a path that continues after this place; 0 for a folder, or if a later step reports the error.</summary>
     public virtual int CheckFolder(string place) => 0;
 
+    /// <summary>Is called when a whole file has just been copied to the simulated disk.</summary>
+    public virtual void NoteCopy(string place)
+    {
+    }
+
     /// <summary>The place of the innermost volume that contains a place, or null.</summary>
     protected string? VolumeOf(string place)
     {
