@@ -17,7 +17,7 @@ public sealed class SqliteTests : IDisposable
     [InlineData("ATTACH 'file:FOLDER/b?vfs=REAL' AS b; CREATE TABLE b.t(x)", "VFS")]
     [InlineData("ATTACH 'file:FOLDER/b?v' || 'fs=REAL' AS b; CREATE TABLE b.t(x)", "VFS")]
     [InlineData("ATTACH 'file:FOLDER/b?%76fs=REAL&cache=shared' AS b", "VFS")]
-    [InlineData("ATTACH 'file:/b?vfs=' || 'memdb' AS b", "VFS")]
+    [InlineData("ATTACH 'file:b?mode=memory&cache=shared&vfs=memdb' AS b", "VFS")]
     [InlineData("ATTACH 'file:b?mode=memory&cache=shared&vfs=REAL' AS b", "VFS")]
     [InlineData("VACUUM INTO 'file:FOLDER/b?vfs=REAL'", "VFS")]
     [InlineData("PRAGMA temp_store_directory='FOLDER'", "temp_store_directory")]
@@ -40,6 +40,12 @@ public sealed class SqliteTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
     }
 
+    [Theory]
+    [InlineData("rows;Mode=Memory;Cache=Shared;Vfs=memdb", "SELECT 1")]
+    [InlineData("file:/rows?vfs=memdb", "ATTACH 'file:b?mode=memory&cache=shared' AS b")]
+    public void A_cache_of_memdb_that_all_processes_would_share_is_refused(string source, string sql) =>
+        Assert.Equal("nondeterminism.escape", Runs.Failing(_ => Task.FromResult(Databases.Open(source).Execute(sql))).Name);
+
     [Fact]
     public void A_blob_from_before_the_run_cannot_be_written()
     {
@@ -57,19 +63,36 @@ public sealed class SqliteTests : IDisposable
         Assert.Equal(0, blob.ReadByte());
     }
 
-    [Fact]
-    public void A_database_in_memory_belongs_to_its_process() => Runs.Passing(static async (world, _) =>
+    [Theory]
+    [InlineData(InMemory)]
+    [InlineData("file:/rows?vfs=memdb")]
+    [InlineData("file:rows?vfs=memdb&cache=shared")]
+    [InlineData("/rows;Vfs=memdb")]
+    public void A_database_in_memory_belongs_to_its_process(string source) => Runs.Passing(async (world, _) =>
     {
-        await using SqliteConnection own = Databases.Open(InMemory);
+        await using SqliteConnection own = Databases.Open(source);
         own.Execute("CREATE TABLE t(x)");
-        await world.AddMachine("server", new MachineOptions()).Boot(static (_, _) =>
+        await world.AddMachine("server", new MachineOptions()).Boot((_, _) =>
         {
-            using SqliteConnection first = Databases.Open(InMemory), second = Databases.Open(InMemory);
+            using SqliteConnection first = Databases.Open(source), second = Databases.Open(source);
             first.Execute("CREATE TABLE t(x); INSERT INTO t VALUES (1)");
             Assert.Equal(1L, second.Execute("SELECT COUNT(*) FROM t"));
             return Task.CompletedTask;
         }).Exited;
         Assert.Equal(0L, own.Execute("SELECT COUNT(*) FROM t"));
+    });
+
+    [Fact]
+    public void A_connection_of_memdb_has_the_clock_of_its_machine() => Runs.Passing(static async _ =>
+    {
+        await using SqliteConnection first = Databases.Open("file:/rows?vfs=memdb"), second = Databases.Open("file:/rows?vfs=memdb");
+        await Task.Delay(TimeSpan.FromMinutes(10));
+        long start = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+        Assert.Equal(start, first.Execute("SELECT unixepoch()"));
+        first.Execute("CREATE TABLE t(x); BEGIN EXCLUSIVE");
+        raw.sqlite3_busy_timeout(second.Handle, 60_000);
+        Assert.Equal(raw.SQLITE_BUSY, raw.sqlite3_exec(second.Handle, "BEGIN EXCLUSIVE"));
+        Assert.InRange(DateTimeOffset.UtcNow.ToUnixTimeSeconds() - start, 60, 200);
     });
 
     [Fact]

@@ -210,13 +210,10 @@ public sealed partial class SimulatedDisk : MachineDevice
     internal void Emit(TraceKind kind, long first, long second, string path, string? stack = null) =>
         _world.Trace.EmitEnd(kind, _machine, first, second, _world.Trace.IsRecording ? Shown(path) : null, stack);
 
-    /// <summary>The files with random numbers of native code, which are not part of the hash of a run.</summary>
-    internal HashSet<string> SaltedPaths { get; } = [];
-
     internal void EmitWrite(long offset, ReadOnlySpan<byte> bytes, string path, string? stack = null)
     {
         // The written bytes are part of the run's hash, so that a difference in content is detected where it arises.
-        _world.Scheduler.Fold(SaltedPaths.Count > 0 && SaltedPaths.Contains(path) ? 0 : XxHash3.HashToUInt64(bytes));
+        _world.Scheduler.Fold(XxHash3.HashToUInt64(bytes));
         Emit(TraceKind.Write, offset, bytes.Length, path, stack);
     }
 

@@ -93,12 +93,6 @@ internal sealed unsafe class SqliteCalls : IDisposable
         return milliseconds;
     }
 
-    private static long FillRandomly(NativeArguments arguments)
-    {
-        Run.Random.Fill(new Span<byte>(arguments.Bytes(1), arguments[1] == 0 ? 0 : Math.Max(0, arguments.Int(0))));
-        return 0;
-    }
-
     private static SqliteConnection Refuse() =>
         throw Run.Refuse("uses a SQLite connection that was opened outside the run", "open the connection in the run");
 
@@ -109,7 +103,6 @@ internal sealed unsafe class SqliteCalls : IDisposable
         "enable_shared_cache" => arguments => FileSystemOf(library).ShareCaches(arguments.Int(0) != 0),
         "set_authorizer" => arguments => (Find((nint)arguments[0]) ?? Refuse()).Authorize((nint)arguments[1], (nint)arguments[2]),
         "sleep" => Sleep,
-        "randomness" => FillRandomly,
         "open16" or "load_extension" or "auto_extension" or "vfs_register" or "vfs_unregister" or "shutdown" or "test_control" =>
             throw Run.Refuse($"calls {function}, which could reach real files or connections"),
         _ => null,
@@ -137,22 +130,18 @@ internal sealed unsafe class SqliteCalls : IDisposable
     private int Open(SqliteLibrary library, NativeArguments arguments, int flags)
     {
         string name = arguments.Text(0) ?? string.Empty;
-        if (arguments.Text(3) is [_, ..] || SqliteUri.NamesFileSystem(name))
-        {
-            throw SqliteLibrary.RefuseFileSystem();
-        }
-
+        string? fileSystem = arguments.Text(3) is [_, ..] named ? named : null;
         if (arguments[1] == 0)
         {
             throw Run.Refuse("opens a SQLite database, but does not take the connection as an IntPtr");
         }
 
         Run.World.ExtraWork += WorkOfConnection;
-        var connection = new SqliteConnection(FileSystemOf(library), name, flags);
+        var connection = new SqliteConnection(FileSystemOf(library), name, flags, fileSystem);
         Threads.Enter(Run.Baton.EnsureSelf(), connection, caches: null);
         try
         {
-            int status = connection.Open((nint)arguments[0]);
+            int status = connection.Open((nint)arguments[0], fileSystem is null ? connection.FileSystem.Name : (nint)arguments[3]);
             _connections.Add(_byAddress[connection.Address] = connection);
             *(nint*)arguments[1] = connection.Address;
             return status;

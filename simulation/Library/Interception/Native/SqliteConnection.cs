@@ -7,22 +7,26 @@ namespace SimGraph.Simulation.Interception.Native;
 internal sealed unsafe class SqliteConnection
 {
     private const int OpenNoMutex = 0x8000, OpenFullMutex = 0x1_0000, OpenSharedCache = 0x2_0000, OpenPrivateCache = 0x4_0000;
-    private const int Utf8 = 1, Innocuous = 0x20_0000, Transient = -1;
+    private const int OpenInMemory = 0x80, Utf8 = 1;
     private const int Deny = 1, Ignore = 2, Pragma = 19, Attach = 24;
 
     // A closed connection lives on while it has a statement or a backup. SQLite sets this flag when it frees the connection.
-    private readonly bool* _isFreed = (bool*)NativeMemory.AllocZeroed(sizeof(bool));
+    private readonly bool* _isFreed;
     private readonly int _flags;
+    private readonly string? _namedFileSystem;
     private (nint Function, nint Data) _authorizer;
     private bool _isUsable;
     private bool _isClosed;
 
-    public SqliteConnection(SqliteFileSystem files, string name, int flags)
+    public SqliteConnection(SqliteFileSystem files, string name, int flags, string? namedFileSystem)
     {
         // An explicit flag keeps out the default of the real process.
         SharesByDefault = (flags & OpenPrivateCache) == 0 && ((flags & OpenSharedCache) != 0 || files.SharesCaches);
         _flags = (flags & ~(OpenFullMutex | OpenSharedCache)) | OpenNoMutex | (SharesByDefault ? OpenSharedCache : OpenPrivateCache);
         (FileSystem, Caches) = (files, SharesByDefault || SqliteUri.SharesCache(name) ? files : null);
+        _namedFileSystem = SqliteUri.FileSystemOf(name) ?? namedFileSystem;
+        CheckFileSystem(name);
+        _isFreed = (bool*)NativeMemory.AllocZeroed(sizeof(bool));
     }
 
     public nint Address { get; private set; }
@@ -41,19 +45,14 @@ internal sealed unsafe class SqliteConnection
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
-    public int Open(nint name)
+    public int Open(nint name, nint fileSystem)
     {
         nint address = 0;
-        int status = (int)Library.Call("sqlite3_open_v2", name, (nint)(&address), _flags, FileSystem.Name);
+        int status = (int)Library.Call("sqlite3_open_v2", name, (nint)(&address), _flags, fileSystem);
         (Address, _isUsable, *_isFreed) = (address, status == SqliteCode.Ok, address == 0);
         if (_isUsable)
         {
-            // SQLite has one generator for the whole real process.
-            Define("random\0"u8, arguments: 0, data: null, destroy: null);
-            Define("randomblob\0"u8, arguments: 1, data: null, destroy: null);
-
-            // A connection destroys its functions when it is freed. This one exists only for that.
-            Define("simgraph_lifetime\0"u8, arguments: 0, _isFreed, &MarkFreed);
+            WatchLifetime();
             Authorize(function: 0, data: 0);
         }
 
@@ -111,46 +110,30 @@ internal sealed unsafe class SqliteConnection
     private static void MarkFreed(bool* isFreed) => *isFreed = true;
 
     [UnmanagedCallersOnly]
-    private static void Random(nint context, int count, nint* values) => _ = SqliteThreads.Guard(
-        () =>
-        {
-            SqliteLibrary library = Run.Part<SqliteThreads>().Connection!.Library;
-            if (count == 0)
-            {
-                library.Call("sqlite3_result_int64", context, (nint)Run.Random.Next());
-                return SqliteCode.Ok;
-            }
-
-            byte[] bytes = new byte[Math.Clamp((int)library.Call("sqlite3_value_int", values[0]), 1, 1 << 28)];
-            Run.Random.Fill(bytes);
-            fixed (byte* start = bytes)
-            {
-                library.Call("sqlite3_result_blob", context, (nint)start, bytes.Length, Transient);
-            }
-
-            return SqliteCode.Ok;
-        },
-        SqliteCode.InputOutput);
+    private static void DoNothing()
+    {
+    }
 
     // SQLite asks this about each part of a statement that it compiles.
     [UnmanagedCallersOnly]
     private static int Check(nint address, int action, nint first, nint second, nint schema, nint trigger)
     {
-        if (PatchedRuntime.Current is not InterceptedRun run || run.Part<SqliteCalls>().Find(address)?._authorizer is not var (own, data))
+        if (PatchedRuntime.Current is not InterceptedRun run || run.Part<SqliteCalls>().Find(address) is not { } connection)
         {
             return SqliteCode.Ok;
         }
 
+        (nint own, nint data) = connection._authorizer;
         int verdict = own == 0 ? SqliteCode.Ok
             : ((delegate* unmanaged<nint, int, nint, nint, nint, nint, int>)own)(data, action, first, second, schema, trigger);
         return verdict != SqliteCode.Ok ? verdict
-            : action == Attach ? CheckAttachment(Marshal.PtrToStringUTF8(first))
+            : action == Attach ? connection.CheckAttachment(Marshal.PtrToStringUTF8(first))
             : action == Pragma && second != 0 ? CheckSetting(Marshal.PtrToStringUTF8(first)!.ToLowerInvariant())
             : verdict;
     }
 
     // The name is null if the statement computes it. A file is checked again when it is opened, but a database in memory is not.
-    private static int CheckAttachment(string? name) => SqliteThreads.Guard(
+    private int CheckAttachment(string? name) => SqliteThreads.Guard(
         () =>
         {
             if (SqliteUri.SharesCache(name))
@@ -158,9 +141,21 @@ internal sealed unsafe class SqliteConnection
                 Run.Part<SqliteThreads>().ShareCaches();
             }
 
-            return SqliteUri.NamesFileSystem(name) ? throw SqliteLibrary.RefuseFileSystem() : SqliteCode.Ok;
+            CheckFileSystem(name);
+            return SqliteCode.Ok;
         },
         Deny);
+
+    // SQLite does not ask memdb about the name of a database in the mode "memory", so all processes would share its cache.
+    private void CheckFileSystem(string? name)
+    {
+        bool sharesMemory =
+            ((_flags & OpenInMemory) != 0 || SqliteUri.IsInMemory(name)) && (SharesByDefault || SqliteUri.SharesCache(name));
+        if ((SqliteUri.FileSystemOf(name) ?? _namedFileSystem) is { } named && (named != SqliteUri.MemoryFileSystem || sharesMemory))
+        {
+            throw SqliteLibrary.RefuseFileSystem();
+        }
+    }
 
     // These pragmas start real threads, or apply to every connection of the real process. The first two only tune its speed.
     private static int CheckSetting(string pragma) => pragma switch
@@ -171,14 +166,16 @@ internal sealed unsafe class SqliteConnection
         _ => SqliteCode.Ok,
     };
 
-    private void Define(ReadOnlySpan<byte> name, int arguments, bool* data, delegate* unmanaged<bool*, void> destroy)
+    // A connection destroys its functions when it is freed. This one exists only for that.
+    private void WatchLifetime()
     {
         var define =
             (delegate* unmanaged<nint, byte*, int, int, bool*, void*, nint, nint, void*, int>)Library.Export("sqlite3_create_function_v2");
-        fixed (byte* text = name)
+        fixed (byte* name = "simgraph_lifetime\0"u8)
         {
-            delegate* unmanaged<nint, int, nint*, void> body = &Random;
-            _ = define(Address, text, arguments, Utf8 | Innocuous, data, body, 0, 0, destroy);
+            delegate* unmanaged<void> body = &DoNothing;
+            delegate* unmanaged<bool*, void> destroy = &MarkFreed;
+            _ = define(Address, name, 0, Utf8, _isFreed, body, 0, 0, destroy);
         }
     }
 }

@@ -65,7 +65,7 @@ internal sealed unsafe class SqliteFileSystem
         NativeMemory.Free(isInUse ? null : (void*)_vfs);
     }
 
-    private static string PathOf(nint name) => Run.Part<SqliteFiles>().PathOf(Marshal.PtrToStringUTF8(name)!);
+    private static string PathOf(nint name) => Marshal.PtrToStringUTF8(name)!;
 
     [UnmanagedCallersOnly]
     private static int Open(nint vfs, byte* name, SqliteFileMethods.Opened* opened, int flags, int* granted)
@@ -135,10 +135,10 @@ internal sealed unsafe class SqliteFileSystem
         CannotOpen);
 
     [UnmanagedCallersOnly]
-    private static nint LoadExtension() => Guard(static () => throw Run.Refuse("loads an extension of SQLite"), error: 0);
+    public static nint LoadExtension() => Guard(static () => throw Run.Refuse("loads an extension of SQLite"), error: 0);
 
     [UnmanagedCallersOnly]
-    private static int Sleep(nint vfs, int microseconds) => Guard(
+    public static int Sleep(nint vfs, int microseconds) => Guard(
         () =>
         {
             Run.Waits.Wait("a lock of SQLite", TimeSpan.FromMicroseconds(microseconds), static () => false, isInterruptible: false);
@@ -147,7 +147,7 @@ internal sealed unsafe class SqliteFileSystem
         error: 0);
 
     [UnmanagedCallersOnly]
-    private static int GetTime(nint vfs, long* time) => Guard(
+    public static int GetTime(nint vfs, long* time) => Guard(
         () =>
         {
             *time = UnixEpoch + Run.Process.Machine.Clock.WallTime.ToUnixTimeMilliseconds();

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Posix;
@@ -12,12 +11,11 @@ namespace SimGraph.Simulation.Interception.Native;
 internal sealed class SqliteFiles
 {
     private const int ReadOnly = 1, ReadWrite = 2, Create = 4, DeleteOnClose = 8, Exclusive = 0x10;
-    private const int MainDatabase = 0x100, MainJournal = 0x800, SuperJournal = 0x4000, Log = 0x8_0000;
-    private const int OwnerOnly = 0b110_000_000, RandomDigits = 9;
+    private const int MainDatabase = 0x100, MainJournal = 0x800, Log = 0x8_0000;
+    private const int OwnerOnly = 0b110_000_000;
 
     private readonly Dictionary<int, SqliteFile> _open = [];
     private readonly Dictionary<(object Disk, long Node), SqliteFile.Shared> _nodes = [];
-    private readonly Dictionary<string, string> _superJournals = [];
     private int _count;
 
     private static InterceptedRun Run => InterceptedRun.Current;
@@ -31,9 +29,6 @@ internal sealed class SqliteFiles
         return NativeFiles.Open(path, flags, mode);
     }
 
-    /// <summary>Returns the path of the file that SQLite means by a name.</summary>
-    public string PathOf(string name) => _superJournals.GetValueOrDefault(name, name);
-
     /// <summary>Returns what all users of a file share, under whichever name they have opened it.</summary>
     public SqliteFile.Shared NodeOf(SafeFileHandle handle) =>
         CollectionsMarshal.GetValueRefOrAddDefault(_nodes, (Run.Process.Machine.Disk, NativeFiles.NodeOf(handle)), out _) ??= new();
@@ -43,13 +38,7 @@ internal sealed class SqliteFiles
     /// <param name="file">Null after a failure.</param>
     public int Open(string? name, ref int flags, out SqliteFile? file)
     {
-        // The journal of a transaction over several files is named by the one generator of the real process.
-        if ((flags & (SuperJournal | Create)) == (SuperJournal | Create))
-        {
-            _superJournals[name!] = name![..^RandomDigits] + _count.ToString($"X{RandomDigits}", CultureInfo.InvariantCulture);
-        }
-
-        string path = name is null ? Path.Join(Path.GetTempPath(), Path.GetRandomFileName()) : PathOf(name);
+        string path = name ?? Path.Join(Path.GetTempPath(), Path.GetRandomFileName());
         int number = _count++;
         file = null;
 
@@ -59,12 +48,6 @@ internal sealed class SqliteFiles
         if (mode is null)
         {
             return SqliteCode.FailedStatus;
-        }
-
-        // The salts of a journal come from that generator too. They change no decision of SQLite.
-        if ((flags & MainDatabase) == 0)
-        {
-            Run.Process.Machine.Disk.SaltedPaths.Add(Places.Of(path));
         }
 
         if (TryOpen(path, ref flags, mode.Value & NodeStatus.AllPermissions) is not { } handle)

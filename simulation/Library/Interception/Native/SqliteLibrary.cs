@@ -1,9 +1,12 @@
-// Two things in SQLite belong to the whole real process: its own virtual file systems, which any name in SQL can select, and the local
-// time. The first run puts a callback in front of each. On a thread outside all runs, those callbacks do what SQLite would do.
+// Three things in SQLite belong to the whole real process: its own virtual file systems, which any name in SQL can select, its random
+// numbers, and the local time. The first run puts a callback in front of each. Outside all runs, those do what SQLite would do.
+//
+// Of its own file systems, a run may use only memdb. That shares its databases by their names, so each process gets other ones.
 
 using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.InteropServices;
+using System.Text;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Native;
@@ -14,10 +17,11 @@ internal sealed unsafe class SqliteLibrary
     private const int OpenMutex = 4, LocalTimeControl = 18, UsesCallback = 2, FirstVersionWithCallback = 3_038_000;
 
     // The positions of the fields of sqlite3_vfs, in words.
-    private const int NextField = 2, NameField = 3, OpenField = 5, FullPathField = 8;
+    private const int NextField = 2, NameField = 3, OpenField = 5, FullPathField = 8, LoadField = 9, RandomField = 13, SleepField = 14;
+    private const int TimeField = 17;
 
     // The methods that the callbacks have replaced, by the address of their VFS. Like the VFS, they are those of the real process.
-    private static readonly ConcurrentDictionary<nint, (nint Open, nint GetFullPath)> Replaced = [];
+    private static readonly ConcurrentDictionary<nint, nint[]> Replaced = [];
 
     private readonly Dictionary<string, nint> _exports = [];
 
@@ -33,6 +37,9 @@ internal sealed unsafe class SqliteLibrary
         using var real = new RealScope();
         var library = new SqliteLibrary(NativeDetours.LoadReally(name, caller));
         library.GuardFileSystems();
+
+        // This makes the generator ask for its next key.
+        library.Call("sqlite3_randomness");
         if ((int)library.Call("sqlite3_libversion_number") >= FirstVersionWithCallback
             && library.Export("sqlite3_test_control") is not 0 and nint control)
         {
@@ -98,33 +105,78 @@ internal sealed unsafe class SqliteLibrary
         _ = mutex == 0 ? 0 : Call("sqlite3_mutex_enter", mutex);
         for (nint* files = first; files is not null; files = (nint*)files[NextField])
         {
-            if (!SqliteFileSystem.IsSimulated(files[NameField]) && Replaced.TryAdd((nint)files, (files[OpenField], files[FullPathField])))
+            // The first version of the structure ends before the last of these methods.
+            var methods = new Span<nint>(files, *(int*)files > 1 ? TimeField + 1 : TimeField);
+            if (!SqliteFileSystem.IsSimulated(files[NameField]) && Replaced.TryAdd((nint)files, methods.ToArray()))
             {
-                Volatile.Write(ref files[OpenField], (nint)(delegate* unmanaged<nint*, byte*, nint*, int, nint, int>)&Open);
-                Volatile.Write(ref files[FullPathField], (nint)(delegate* unmanaged<nint*, byte*, int, nint, int>)&GetFullPath);
+                Guard(methods);
             }
         }
 
         _ = mutex == 0 ? 0 : Call("sqlite3_mutex_leave", mutex);
     }
 
-    // sqlite3_deserialize uses the VFS memdb, where only a name that begins with a slash is shared with other connections.
-    private static bool IsAllowed(nint* files, byte* name) => PatchedRuntime.Current is null
-        || (Marshal.PtrToStringUTF8(files[NameField]) == "memdb" && (name is null || *name is not ((byte)'/' or (byte)'\\')));
+    private static void Guard(Span<nint> methods)
+    {
+        Volatile.Write(ref methods[OpenField], (nint)(delegate* unmanaged<nint*, byte*, nint*, int, nint, int>)&Open);
+        Volatile.Write(ref methods[FullPathField], (nint)(delegate* unmanaged<nint*, byte*, int, byte*, int>)&GetFullPath);
+        Volatile.Write(ref methods[RandomField], SqliteRandom.Method);
+        if (IsInMemory(methods[NameField]))
+        {
+            // It would pass these calls on to the real default VFS.
+            Volatile.Write(ref methods[LoadField], (nint)(delegate* unmanaged<nint, nint, nint>)&LoadExtension);
+            Volatile.Write(ref methods[SleepField], (nint)(delegate* unmanaged<nint, int, int>)&Sleep);
+            Volatile.Write(ref methods[TimeField], (nint)(delegate* unmanaged<nint, long*, int>)&GetTime);
+        }
+    }
+
+    private static bool IsInMemory(nint name) => Marshal.PtrToStringUTF8(name) == SqliteUri.MemoryFileSystem;
 
     private static int Refuse() => SqliteThreads.Guard(static () => throw RefuseFileSystem(), SqliteCode.CannotOpen);
+
+    private static nint MethodOf(nint vfs, int field) => PatchedRuntime.Current is null ? Replaced[vfs][field] : field switch
+    {
+        LoadField => (nint)(delegate* unmanaged<nint>)&SqliteFileSystem.LoadExtension,
+        SleepField => (nint)(delegate* unmanaged<nint, int, int>)&SqliteFileSystem.Sleep,
+        _ => (nint)(delegate* unmanaged<nint, long*, int>)&SqliteFileSystem.GetTime,
+    };
 
     [UnmanagedCallersOnly]
     private static int Open(nint* files, byte* name, nint* opened, int flags, nint granted)
     {
         *opened = 0;
-        return !IsAllowed(files, name) ? Refuse()
-            : ((delegate* unmanaged<nint*, byte*, nint*, int, nint, int>)Replaced[(nint)files].Open)(files, name, opened, flags, granted);
+        var open = (delegate* unmanaged<nint*, byte*, nint*, int, nint, int>)Replaced[(nint)files][OpenField];
+        return PatchedRuntime.Current is null || IsInMemory(files[NameField]) ? open(files, name, opened, flags, granted) : Refuse();
     }
 
     [UnmanagedCallersOnly]
-    private static int GetFullPath(nint* files, byte* name, int capacity, nint target) => !IsAllowed(files, name) ? Refuse()
-        : ((delegate* unmanaged<nint*, byte*, int, nint, int>)Replaced[(nint)files].GetFullPath)(files, name, capacity, target);
+    private static int GetFullPath(nint* files, byte* name, int capacity, byte* target) => PatchedRuntime.Current is null
+        ? ((delegate* unmanaged<nint*, byte*, int, byte*, int>)Replaced[(nint)files][FullPathField])(files, name, capacity, target)
+        : !IsInMemory(files[NameField]) ? Refuse()
+        : SqliteThreads.Guard(() => NameInProcess(name, capacity, target), SqliteCode.CannotOpen);
+
+    // Only a name that begins with a slash and has more characters is shared between connections.
+    private static int NameInProcess(byte* name, int capacity, byte* target)
+    {
+        SqliteThreads threads = InterceptedRun.Current.Part<SqliteThreads>();
+        if (SqliteUri.SharesCache(name) is true)
+        {
+            threads.ShareCaches();
+        }
+
+        string given = Marshal.PtrToStringUTF8((nint)name)!, process = InterceptedRun.Current.Process.Part<ProcessName>().Value;
+        string own = given is ['/' or '\\', _, ..] ? $"/{process}{given}\0" : $"{process}/{given}\0";
+        return Encoding.UTF8.TryGetBytes(own, new(target, capacity), out _) ? SqliteCode.Ok : SqliteCode.CannotOpen;
+    }
+
+    [UnmanagedCallersOnly]
+    private static nint LoadExtension(nint vfs, nint path) => ((delegate* unmanaged<nint, nint, nint>)MethodOf(vfs, LoadField))(vfs, path);
+
+    [UnmanagedCallersOnly]
+    private static int Sleep(nint vfs, int time) => ((delegate* unmanaged<nint, int, int>)MethodOf(vfs, SleepField))(vfs, time);
+
+    [UnmanagedCallersOnly]
+    private static int GetTime(nint vfs, long* time) => ((delegate* unmanaged<nint, long*, int>)MethodOf(vfs, TimeField))(vfs, time);
 
     // SQLite reads only the first six fields of the struct tm, and asks only for times from 1970 to 2038. It holds a mutex meanwhile.
     [UnmanagedCallersOnly]
@@ -136,5 +188,10 @@ internal sealed unsafe class SqliteLibrary
         ReadOnlySpan<int> values = [time.Second, time.Minute, time.Hour, time.Day, time.Month - 1, time.Year - 1900];
         values.CopyTo(new Span<int>(fields, values.Length));
         return 0;
+    }
+
+    private sealed class ProcessName
+    {
+        public string Value { get; } = $"{InterceptedRun.Really(Guid.NewGuid):N}";
     }
 }

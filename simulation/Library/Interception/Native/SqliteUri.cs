@@ -5,7 +5,11 @@ namespace SimGraph.Simulation.Interception.Native;
 /// <summary>Reads the parameters in the name of a database.</summary>
 internal static unsafe class SqliteUri
 {
-    public static bool NamesFileSystem(string? name) => ValueOf(name, "vfs") is not null;
+    public const string MemoryFileSystem = "memdb";
+
+    public static string? FileSystemOf(string? name) => ValueOf(name, "vfs");
+
+    public static bool IsInMemory(string? name) => ValueOf(name, "mode") == "memory" || name?.Split('?')[0] == "file::memory:";
 
     public static bool SharesCache(string? name) => ValueOf(name, "cache") == "shared";
 
