@@ -43,9 +43,7 @@ internal sealed class InterceptedRun : IInterception
         (Preemptions, Stalls) = (new Preemptions(this), new Stalls(this));
         Pool = new PoolSteps(world, world.Tasks!);
         Continuations = new InlineContinuations(world, world.Tasks!);
-
-        // The removal of a preemption must not change the numbers of all later steps.
-        Random = new InterceptedRandom(world.Options.Seed, () => world.Scheduler.Turn - Stalls.Resumptions);
+        Random = new InterceptedRandom(world.Options.Seed, () => Turn);
     }
 
     public static InterceptedRun Current => (InterceptedRun)PatchedRuntime.Current!;
@@ -69,6 +67,9 @@ internal sealed class InterceptedRun : IInterception
     public InlineContinuations Continuations { get; }
 
     public InterceptedRandom Random { get; }
+
+    /// <summary>The step on which random numbers depend. The removal of a preemption must not change those of all later steps.</summary>
+    public long Turn => World.Scheduler.Turn - Stalls.Resumptions;
 
     public SharedKernel Kernel => _kernel ??= new(World, static () => { }) { Writers = null };
 
@@ -180,6 +181,7 @@ internal sealed class InterceptedRun : IInterception
 
     private static nint[] Prepare()
     {
+        OpenSslNumbers.Install();
         nint[] detours = PatchedRuntime.DetoursIn(typeof(InterceptedRun).Assembly, PatchedFiles.RunField)!;
 
         // The static constructor of these detours must not need one of them.

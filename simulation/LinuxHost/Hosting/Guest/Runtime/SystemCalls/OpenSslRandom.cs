@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Posix.Libraries;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 
@@ -10,23 +11,8 @@ namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 /// </summary>
 internal static unsafe partial class OpenSslRandom
 {
-    // The function pointers of a RAND_METHOD. OpenSSL skips those that are null.
-    private const int BytesSlot = 1, PseudoRandomSlot = 4, StatusSlot = 5, Slots = 6;
-
     /// <summary>Replaces the generator for the rest of the operating system process.</summary>
-    public static void Install()
-    {
-        if (!(NativeLibrary.TryLoad("libcrypto.so.3", out nint library) || NativeLibrary.TryLoad("libcrypto.so.1.1", out library))
-            || !NativeLibrary.TryGetExport(library, "RAND_set_rand_method", out nint setMethod))
-        {
-            return;
-        }
-
-        var method = (void**)NativeMemory.AllocZeroed(Slots, (nuint)sizeof(nint));
-        method[BytesSlot] = method[PseudoRandomSlot] = (delegate* unmanaged<byte*, int, int>)&Fill;
-        method[StatusSlot] = (delegate* unmanaged<int>)&IsSeeded;
-        _ = ((delegate* unmanaged<void**, int>)setMethod)(method);
-    }
+    public static void Install() => OpenSslGenerator.Replace(&Fill);
 
     [UnmanagedCallersOnly]
     private static int Fill(byte* buffer, int length)
@@ -44,9 +30,6 @@ internal static unsafe partial class OpenSslRandom
     private static bool IsInitializingLibrary() => Array.Exists(
         new StackTrace().GetFrames(),
         static frame => frame.GetMethod() is { Name: "EnsureLibSslInitialized" } or { DeclaringType.Name: "SslInitializer" });
-
-    [UnmanagedCallersOnly]
-    private static int IsSeeded() => 1;
 
     [LibraryImport("libc", EntryPoint = "getrandom")]
     private static partial nint GetRealRandom(byte* buffer, nint length, int flags);
