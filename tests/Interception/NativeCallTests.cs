@@ -39,6 +39,34 @@ public sealed class NativeCallTests
     }
 
     [Fact]
+    public unsafe void The_address_of_a_function_about_the_process_leads_to_the_simulated_one()
+    {
+        static nint Find(string function) => NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), function);
+        nint getId = 0;
+
+        Runs.Passing(_ =>
+        {
+            byte* name = stackalloc byte[64];
+            Assert.Equal(Environment.ProcessId, ((delegate* unmanaged<int>)(getId = Find("getpid")))());
+            Assert.Equal(DateTimeOffset.UtcNow.ToUnixTimeSeconds(), ((delegate* unmanaged<nint, long>)Find("time"))(0));
+            Assert.Equal(0, ((delegate* unmanaged<byte*, nint, int>)Find("gethostname"))(name, 64));
+            Assert.Equal("server", Marshal.PtrToStringUTF8((nint)name));
+            Assert.Equal(Environment.SystemPageSize, ((delegate* unmanaged<int, long>)Find("sysconf"))(30));
+            return Task.CompletedTask;
+        });
+
+        Assert.Equal(Environment.ProcessId, ((delegate* unmanaged<int>)getId)());
+    }
+
+    [Fact]
+    public void Dotnet_knows_the_name_and_the_interfaces_of_the_machine() => Runs.Passing(static _ =>
+    {
+        using var process = System.Diagnostics.Process.GetProcessById(Environment.ProcessId, "server");
+        Assert.Equal([1, 2, 0], "lo eth0 eth1".Split(' ').Select(static name => System.Net.IPAddress.Parse($"fe80::1%{name}").ScopeId));
+        return Task.CompletedTask;
+    });
+
+    [Fact]
     public void A_library_can_be_freed() => Runs.Passing(static _ => Task.Run(static () => NativeLibrary.Free(NativeLibrary.Load("libc"))));
 
     [Fact]

@@ -27,6 +27,9 @@ internal static class CertificateDetours
     [Replaces($"{Space}.X509Certificate2{In}", "GetCertContentType")]
     private static X509ContentType Recognize(string path) => X509Certificate2.GetCertContentType(Read(path) is [_, ..] bytes ? bytes : [0]);
 
+    [Replaces($"{Space}.OpenSslX509Encoder{In}", "GetCertContentType", Where = "Linux")]
+    private static X509ContentType Recognize(object encoder, string path) => Recognize(path);
+
     // The exception for a file that cannot be opened has a private type of the native cryptography. So that is asked for a missing one.
     private static byte[] Read(string path)
     {

@@ -3,15 +3,17 @@
 
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Text;
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Posix;
 using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Files;
 
-/// <summary>Answers the native calls with which .NET describes a file, so that no simulated path or handle reaches the kernel.</summary>
+/// <summary>Answers the native calls with which .NET describes a file or the machine, so that none of them reaches the kernel.</summary>
 internal static class UnixDetours
 {
     private const string Core = "Interop/Sys", Zip = $"{Core}, System.IO.Compression.ZipFile", Tar = $"{Core}, System.Formats.Tar";
@@ -61,6 +63,19 @@ internal static class UnixDetours
     {
         Marshal.SetLastPInvokeError(PathCalls.ReadLink(path.ToString(), out string? target));
         return target;
+    }
+
+    [Replaces($"{Core}, System.IO.Pipes", "GetHostName", Where = "Unix")]
+    [Replaces($"{Core}, System.Diagnostics.Process", "GetHostName", Where = "Unix")]
+    private static string GetHostName() => InterceptedRun.Current.Process.Machine.Name;
+
+    // An address of IPv6 may name its interface. The name ends with a zero.
+    [Replaces($"{Core}, System.Net.Primitives", "InterfaceNameToIndex", Where = "Unix")]
+    private static uint FindInterface(ReadOnlySpan<byte> name)
+    {
+        string wanted = Encoding.UTF8.GetString(name[..name.IndexOf((byte)0)]);
+        Machine machine = InterceptedRun.Current.Process.Machine;
+        return (uint)(Array.FindIndex(MachineAddresses.InterfacesOf(machine), one => one.Name == wanted) + 1);
     }
 
     [Replaces(Tar, "GetUserNameFromPasswd", Where = "Unix")]

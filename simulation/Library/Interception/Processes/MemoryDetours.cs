@@ -86,6 +86,9 @@ internal static class MemoryDetours
         return sizes;
     }
 
+    [Replaces(ProcessType, "GetWorkingSetLimits")]
+    private static void GetLimits(Process process, out nint least, out nint most) => (least, most) = (0, nint.MaxValue);
+
     [Replaces("System.GC", "CollectionCount")]
     [Replaces(ProcessType, "get_HandleCount")]
     private static int CountCollections() => 0;

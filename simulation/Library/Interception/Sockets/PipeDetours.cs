@@ -91,9 +91,6 @@ internal static unsafe class PipeDetours
         return 0;
     }
 
-    [Replaces(Native, "GetHostName", Where = "Unix")]
-    private static string GetHostName() => Run.Process.Machine.Name;
-
     // No child process could inherit the handle.
     [Replaces(Control, "SetFD", Where = "Unix")]
     private static int SetInheritance(SafeHandle handle)
