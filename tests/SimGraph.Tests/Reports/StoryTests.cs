@@ -85,6 +85,18 @@ public sealed class StoryTests
     }
 
     [Fact]
+    public void Two_files_of_one_name_are_told_apart_by_their_folders()
+    {
+        _trace.Add("shop", TraceKind.Write, 0, 2, "var/data/orders/log");
+        _trace.Add("shop", TraceKind.Write, 0, 2, "var/data/users/log");
+        _trace.Add("shop", TraceKind.PowerLoss, 1);
+        _trace.Add("shop", TraceKind.DiskLoss, 2, 0, "power loss");
+        Assert.Contains(
+            "FAULT shop loses power, and with it 2 unflushed writes to users/log or orders/log (never flushed)",
+            TextsOf(_trace.Fail("an order is missing")));
+    }
+
+    [Fact]
     public void Overlapping_updates_are_shown_although_the_violation_names_none_of_their_values()
     {
         (int one, int other) = (_trace.Connect("api", "store"), _trace.Connect("api", "store"));

@@ -22,6 +22,7 @@ internal sealed partial class MachineFaultItems(IReadOnlyList<TraceRecord> event
     private readonly Dictionary<string, long> _boots = [];
     private readonly List<StoryItem> _items = [];
     private readonly HashSet<long> _faults = [.. InjectedFaults.In(events).Select(static fault => fault.Number)];
+    private readonly FileNames _fileNames = new(events.Select(PathOf).OfType<string>());
     private TraceRecord? _announcement;
 
     public List<StoryItem> Read()
@@ -30,7 +31,7 @@ internal sealed partial class MachineFaultItems(IReadOnlyList<TraceRecord> event
         foreach (TraceRecord happened in events.Where(static happened => IsOfDisk(happened)
             || happened.Kind is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested))
         {
-            _files.TryAdd(happened.Machine, new UnflushedFiles(traffic));
+            _files.TryAdd(happened.Machine, new UnflushedFiles(traffic, _fileNames));
         }
 
         foreach (TraceRecord happened in events)
@@ -55,11 +56,14 @@ internal sealed partial class MachineFaultItems(IReadOnlyList<TraceRecord> event
     private static bool IsOfDisk(TraceRecord happened) =>
         happened is { Kind: TraceKind.Fault, Text: { } text } && text.StartsWith("disk.", StringComparison.Ordinal);
 
+    private static string? PathOf(TraceRecord happened) => IsOfDisk(happened) ? happened.Text!.Split(' ', 2)[^1]
+        : happened is { Kind: TraceKind.Write } or { Kind: TraceKind.File, First: 1 } ? happened.Text : null;
+
     private static bool IsEffect(TraceRecord happened) => IsOfDisk(happened) || NetworkFaultItems.Includes(happened)
         || happened.Kind is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested or TraceKind.Pause or TraceKind.Wipe
             or TraceKind.ClockJump or TraceKind.ClockDrift;
 
-    private static string OfDisk(string[] words) => (words[0], UnflushedFiles.NameOf(words[^1])) switch
+    private string OfDisk(string[] words) => (words[0], _fileNames.Of(words[^1])) switch
     {
         ("disk.read-error", var file) => $"fails to read {file}",
         ("disk.write-error", var file) => $"fails to write {file}",
@@ -153,7 +157,7 @@ internal sealed partial class MachineFaultItems(IReadOnlyList<TraceRecord> event
 
     private StoryItem? LoseWrites(TraceRecord loss)
     {
-        _files.TryAdd(loss.Machine, new UnflushedFiles(traffic));
+        _files.TryAdd(loss.Machine, new UnflushedFiles(traffic, _fileNames));
         StoryCall[] requests = [.. _files[loss.Machine].Requests];
         string lost = _files[loss.Machine].Lose(loss);
         if (loss.First + loss.Second == 0)

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Reports.Stories;
 
 /// <summary>Follows the writes and flushes of one machine, to name what a power loss takes.</summary>
-internal sealed class UnflushedFiles(Traffic traffic)
+internal sealed class UnflushedFiles(Traffic traffic, FileNames fileNames)
 {
     private const int NamesMax = 2;
     private const string NoFlush = " without flushing it";
@@ -30,7 +30,9 @@ internal sealed class UnflushedFiles(Traffic traffic)
         }
         else if (happened is { Kind: TraceKind.Flush, First: 0 })
         {
-            _names.RemoveAll(name => name[..Math.Max(0, name.LastIndexOf('/'))] == path.Trim('.'));
+            // The new folders above it are flushed too.
+            _names.RemoveAll(name => name[..Math.Max(0, name.LastIndexOf('/'))] == path.Trim('.')
+                || $"{path}/".StartsWith($"{name}/", StringComparison.Ordinal));
         }
         else if (happened.Kind == TraceKind.Flush)
         {
@@ -58,11 +60,9 @@ internal sealed class UnflushedFiles(Traffic traffic)
         return loss.Second == 0 ? writes : loss.First == 0 ? names : $"{writes}, and {names}";
     }
 
-    /// <summary>Omits the folders of a long path.</summary>
-    public static string NameOf(string path) => path.AsSpan().Count('/') > 1 ? path[(path.LastIndexOf('/') + 1)..] : path;
-
-    private static string List(string prefix, string[] paths) => paths.Length == 0 ? string.Empty
-        : prefix + string.Join(" or ", paths.Take(NamesMax).Select(NameOf)) + (paths.Length > NamesMax ? " or others" : string.Empty);
+    private string List(string prefix, string[] paths) => paths.Length == 0 ? string.Empty
+        : prefix + string.Join(" or ", paths.Take(NamesMax).Select(fileNames.Of))
+            + (paths.Length > NamesMax ? " or others" : string.Empty);
 
     private StoryItem? StepOf(TraceRecord write, string path)
     {
@@ -71,7 +71,7 @@ internal sealed class UnflushedFiles(Traffic traffic)
             return null;
         }
 
-        string text = $"{write.Machine} writes {NameOf(path)}";
+        string text = $"{write.Machine} writes {fileNames.Of(path)}";
         if (request.Steps.Find(step => step.Text == text) is not { } item)
         {
             item = new StoryItem(write, text, StoryWeights.Background) { Parent = request };
