@@ -19,7 +19,15 @@ internal static class DotNetCode
 #pragma warning restore RS0030
 
     /// <summary>Whether <c>simgraph test</c> simulates this whole process, with its threads and timers.</summary>
-    public static bool IsSimulated => AppContext.GetData("SimGraph.Checks.Report") is not null;
+    public static bool IsSimulated
+    {
+        get
+        {
+            // Each process of an intercepted run has that entry too.
+            using Interception.PatchedRuntime.Scope real = Interception.PatchedRuntime.Use(null);
+            return AppContext.GetData(ServiceChecks.Entry) is not null;
+        }
+    }
 
     /// <summary>Also includes the parts of .NET that come as packages, such as Microsoft.Extensions.Hosting.</summary>
     public static bool Includes(Assembly assembly)

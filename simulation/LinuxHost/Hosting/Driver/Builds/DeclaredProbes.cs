@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Builds;
 
@@ -48,7 +49,7 @@ internal static class DeclaredProbes
         where call is
         {
             OpCode.Code: Code.Call,
-            Operand: MethodReference { Name: CheckMethods.Sometimes or CheckMethods.Reachable, DeclaringType.FullName: CheckType },
+            Operand: MethodReference { Name: ServiceChecks.Sometimes or ServiceChecks.Reachable, DeclaringType.FullName: CheckType },
             Previous.OpCode.Code: Code.Ldstr,
         }
         where !method.Body.Instructions.Any(other => other.Operand == call)
