@@ -98,6 +98,9 @@ internal sealed class InterceptedRun : IInterception
         return call();
     }
 
+    /// <summary>Keeps the time for rewriting an assembly from counting as that of a step. Any thread may call it.</summary>
+    public static IDisposable? PauseWatchdog() => (PatchedRuntime.Current as InterceptedRun)?.World.Watchdog?.Pause();
+
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
     public static extern object Copy(object original);
 

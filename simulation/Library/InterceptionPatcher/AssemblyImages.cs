@@ -12,7 +12,7 @@ internal static class AssemblyImages
     // The simulator, the test frameworks and their runners are outside all simulated machines. FSharp.Core is for F# what .NET is for C#.
     private static readonly string[] Outside =
     [
-        "SimGraph", "Microsoft.Coyote", "FsCheck", "FSharp.Core", "xunit", "nunit", "NUnit3", "testcentric", "MSTest", "TUnit", "testhost",
+        "Microsoft.Coyote", "FsCheck", "FSharp.Core", "xunit", "nunit", "NUnit3", "testcentric", "MSTest", "TUnit", "testhost",
         "coverlet", "Microsoft.Testing", "Microsoft.TestPlatform", "Microsoft.VisualStudio.TestPlatform",
         "Microsoft.VisualStudio.CodeCoverage",
     ];
@@ -25,15 +25,17 @@ internal static class AssemblyImages
     private static readonly string[] Frameworks =
         Array.FindAll(TrustedFolders, static one => Directory.GetParent(one)?.Parent?.Name == "shared");
 
-    public static bool IsOutside(string file) =>
-        Array.Exists(Outside, name => file.StartsWith($"{name}.", StringComparison.OrdinalIgnoreCase));
+    /// <param name="file">The name of an assembly's file.</param>
+    /// <param name="isOfProgram">Whether a built program has it, so that even an assembly of SimGraph is not the simulator's.</param>
+    public static bool IsOutside(string file, bool isOfProgram = false) => (!isOfProgram && PatchedFiles.IsOfSimGraph(file))
+        || Array.Exists(Outside, name => file.StartsWith($"{name}.", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Returns the new image and its symbols, or nothing if the assembly needs no change. A run calls this by name.</summary>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
-    public static byte[][] RewriteLoaded(string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols)
+    public static byte[][] RewriteLoaded(string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfProgram)
     {
         byte[][] parts = [];
-        Rewrite(folders, locate, image, symbols, isOfTests: false, module =>
+        Rewrite(folders, locate, image, symbols, isOfTests: false, isOfProgram, module =>
         {
             using MemoryStream newImage = new(), newSymbols = new();
             module.Write(newImage, !module.HasSymbols ? new()
@@ -48,10 +50,12 @@ internal static class AssemblyImages
     /// <param name="image">The assembly.</param>
     /// <param name="symbols">Its file of symbols, or nothing.</param>
     /// <param name="isOfTests">Whether it is the test assembly.</param>
+    /// <param name="isOfProgram">Whether a built program has it.</param>
     /// <param name="write">Receives the result, unless the assembly needs no change.</param>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
     public static void Rewrite(
-        string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfTests, Action<ModuleDefinition> write)
+        string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfTests, bool isOfProgram,
+        Action<ModuleDefinition> write)
     {
         using BaseAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. TrustedFolders]);
         resolver.ResolveFailure += (_, name) => locate(name.FullName) is [_, ..] file
@@ -61,7 +65,7 @@ internal static class AssemblyImages
         try
         {
             module = ModuleDefinition.ReadModule(stream, new ReaderParameters { AssemblyResolver = resolver });
-            if (Change(module, symbols, isOfTests))
+            if (Change(module, symbols, isOfTests, isOfProgram))
             {
                 write(module);
             }
@@ -74,15 +78,15 @@ internal static class AssemblyImages
         {
             // .NET ignores damaged symbols.
             symbols = symbols is [] ? throw new NotSupportedException(failure.Message, failure) : [];
-            Rewrite(folders, locate, image, symbols, isOfTests, write);
+            Rewrite(folders, locate, image, symbols, isOfTests, isOfProgram, write);
         }
     }
 
     // The build must also keep an assembly that has been rewritten for another test project.
-    private static bool Change(ModuleDefinition module, byte[] symbols, bool isOfTests)
+    private static bool Change(ModuleDefinition module, byte[] symbols, bool isOfTests, bool isOfProgram)
     {
         Origin origin = isOfTests ? Origin.Tests : OriginOf(module);
-        if (!isOfTests && (IsOutside(FileOf(module)) || module.Assembly.Name.Culture is [_, ..]
+        if (!isOfTests && (IsOutside(FileOf(module), isOfProgram) || module.Assembly.Name.Culture is [_, ..]
             || !(module.HasModuleReferences || AssemblyRewriter.HasStatePerProcess(module, origin))))
         {
             return false;

@@ -276,6 +276,7 @@ internal sealed class StopRun
     // Ends the run, and never returns. An orderly exit would check again what has been judged, or what a failure excuses.
     private Task AbandonAsync()
     {
+        _lab.IsAbandoned = true;
         _lab.Machine.ExitHosted(failure: null);
         return new TaskCompletionSource().Task;
     }

@@ -359,7 +359,8 @@ public sealed class Machine
         Process = null;
         EndPause();
         _held.Clear();
-        process.End(exit);
+        bool hasCode = exit is { Kind: ProcessExitKind.Returned } or { Failure: ProcessExitException };
+        process.End(exit with { Code = hasCode ? process.Handlers?.ExitCode : null });
         World.Tasks?.Release(process);
         foreach (MachineDevice device in World.DevicesOf(this))
         {

@@ -29,6 +29,7 @@ internal sealed class StepWatchdog : IDisposable
     private (long Turn, bool HasFailed, WorkLimit Limit)? _step;
     private volatile Violation? _overdue;
     private bool _isStuck;
+    private volatile int _pauses;
 
     private StepWatchdog(World world) => _world = world;
 
@@ -95,6 +96,9 @@ internal sealed class StepWatchdog : IDisposable
         }
     }
 
+    /// <summary>Lets the step prepare what all runs need, which may take any time, until the result is disposed.</summary>
+    public IDisposable Pause() => new Paused(this);
+
     public void Dispose()
     {
         lock (Watched.Value)
@@ -125,7 +129,7 @@ internal sealed class StepWatchdog : IDisposable
     private void Check()
     {
         (long turn, bool hasFailed) = (_world.Scheduler.Turn, _overdue is not null || _world.Violation is not null);
-        if (_step is not { } step || (step.Turn, step.HasFailed) != (turn, hasFailed) || Debugger.IsAttached)
+        if (_step is not { } step || (step.Turn, step.HasFailed) != (turn, hasFailed) || Debugger.IsAttached || _pauses > 0)
         {
             _step = (turn, hasFailed, new WorkLimit(hasFailed ? TimeAfterFailure : _world.Options.StepTimeMax));
         }
@@ -153,6 +157,15 @@ internal sealed class StepWatchdog : IDisposable
             + $"{(place is null ? string.Empty : $": {place}")}. An await of a completed task does not let other work run.",
         _world.Scheduler.Steps,
         _world.Now);
+
+    private sealed class Paused : IDisposable
+    {
+        private readonly StepWatchdog _watchdog;
+
+        public Paused(StepWatchdog watchdog) => (_watchdog = watchdog)._pauses++;
+
+        public void Dispose() => _watchdog._pauses--;
+    }
 
     /// <summary>The current step of a run, with its task and machine, and the methods that are known to be running.</summary>
     internal sealed record Position(long Step, TimeSpan At, string Runner, string? Methods);

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using SimGraph.Simulation.Interception.Programs;
 
 namespace SimGraph.Simulation.Interception.Hosts;
 
@@ -31,24 +32,11 @@ internal static class ApplicationName
     private static string[] ServicesOf(Assembly tests) =>
     [
         .. from name in tests.GetReferencedAssemblies()
-           let used = TryLoad(AssemblyLoadContext.GetLoadContext(tests)!, name)
+           let used = ProgramContext.TryLoad(AssemblyLoadContext.GetLoadContext(tests)!, name)
            where used?.EntryPoint is not null && Array.Exists(used.GetReferencedAssemblies(), IsOfMvc)
            select name.Name,
     ];
 
     // Minimal APIs use only the attributes of MVC's core.
     private static bool IsOfMvc(AssemblyName name) => name.Name == "Microsoft.AspNetCore.Mvc";
-
-    public static Assembly? TryLoad(AssemblyLoadContext context, AssemblyName name)
-    {
-        try
-        {
-            return context.LoadFromAssemblyName(name);
-        }
-        catch (Exception failure) when (failure is IOException or BadImageFormatException)
-        {
-            // An assembly that cannot be loaded has no code that could run.
-            return null;
-        }
-    }
 }

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.Repositories;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Hosting.StaticWebAssets;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -49,6 +50,13 @@ internal sealed class HostEvents(Incarnation process) : IObserver<DiagnosticList
             CaughtExceptions.Of(process).WatchHost(process, services);
             var settings = services.GetRequiredService<IConfiguration>();
             process.World.Trace.Secrets?.AddSettings(HostSettings.DataOf(settings));
+            if (InterceptedRun.Current.Process.Build is not null && services.GetService<IWebHostEnvironment>() is { } web
+                && !web.IsDevelopment())
+            {
+                // A published program has the static files of all its projects. For a build, ASP.NET Core finds them only in Development.
+                StaticWebAssetsLoader.UseStaticWebAssets(web, settings);
+            }
+
             string[] keysOfPorts = [WebHostDefaults.ServerUrlsKey, WebHostDefaults.HttpPortsKey, WebHostDefaults.HttpsPortsKey];
             if (services.GetService<IServiceProviderIsService>()?.IsService(typeof(IServer)) is true
                 && keysOfPorts.All(key => settings[key] is null))

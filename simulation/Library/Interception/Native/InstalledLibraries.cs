@@ -26,9 +26,9 @@ internal sealed class InstalledLibraries
 
     public bool Lacks(string library) => _isMissing.TryGetValue(library, out bool isMissing) ? isMissing
         : _isMissing[library] = OperatingSystem.IsLinux() && !(Path.IsPathRooted(library) && File.Exists(library))
-            && !InterceptedRun.Really(() => MayExist(library));
+            && InterceptedRun.Current.Process.Build?.Folder is var build && !InterceptedRun.Really(() => MayExist(library, build));
 
-    private static bool MayExist(string library)
+    private static bool MayExist(string library, string? build)
     {
         string name = Harmless.NameOf(library);
         string?[] lists =
@@ -38,7 +38,8 @@ internal sealed class InstalledLibraries
         ];
         IEnumerable<string> files = lists.SelectMany(static list => list?.Split(':') ?? []).Where(Directory.Exists)
             .SelectMany(static folder => Directory.EnumerateFiles(folder, "*", new EnumerationOptions()))
-            .Concat(Directory.EnumerateFiles(PatchedRuntime.OutputFolder, "*", new EnumerationOptions { RecurseSubdirectories = true }));
+            .Concat(Directory.EnumerateFiles(
+                build ?? PatchedRuntime.OutputFolder, "*", new EnumerationOptions { RecurseSubdirectories = true }));
 
         // A package has its libraries for Windows and macOS in the output too.
         return files.Any(file => Path.GetExtension(file) is not (".dll" or ".dylib") && Harmless.NameOf(file) == name)

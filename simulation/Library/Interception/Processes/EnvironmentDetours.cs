@@ -2,23 +2,31 @@ using System.Collections;
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 using SimGraph.Simulation.Interception.Hosts;
+using SimGraph.Simulation.Interception.Programs;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
 
-/// <summary>Gives each process its own name, processors, variables, assemblies and signals.</summary>
+/// <summary>Gives each process its own name, processors, variables, command line and assemblies.</summary>
 internal static class EnvironmentDetours
 {
     private const string EnvironmentType = "System.Environment";
-    private const string SignalType = "System.Runtime.InteropServices.PosixSignalRegistration";
 
     private static readonly ConditionalWeakTable<AssemblyLoadContext, Assembly[]> AssembliesOfContexts = [];
 
     private static InterceptedRun Run => InterceptedRun.Current;
+
+    /// <summary>Gives the running process what a built program gets from its caller.</summary>
+    public static void Prepare(Assembly entry, string[] commandLine, IReadOnlyDictionary<string, string> variables)
+    {
+        SetEntryAssembly(entry);
+        Run.Process.Part<CommandLine>().AddRange(commandLine);
+        variables.ToList().ForEach(static variable => SetVariable(variable.Key, variable.Value));
+        Run.World.Trace.Secrets?.AddSettings(variables.Select(static one => KeyValuePair.Create(one.Key, (string?)one.Value)));
+    }
 
     [Replaces(EnvironmentType, "get_MachineName")]
     [Replaces("System.Net.Dns, System.Net.NameResolution", "GetHostName")]
@@ -74,19 +82,9 @@ internal static class EnvironmentDetours
     [Detour("System.Console, System.Console", "add_CancelKeyPress")]
     private static bool Subscribe() => !StaticFields.IsInSharedInitializer;
 
-    // To stop a machine sends SIGTERM, on which a host stops.
-    [Replaces(SignalType, "Register")]
-    private static PosixSignalRegistration Register(PosixSignal signal, Action<PosixSignalContext> handler)
-    {
-        var registration = (PosixSignalRegistration)RuntimeHelpers.GetUninitializedObject(typeof(PosixSignalRegistration));
-        CancellationToken stop = signal == PosixSignal.SIGTERM ? Run.Process.Incarnation.StopRequest.Token : default;
-        Run.Part<Signals>()[registration] = stop.UnsafeRegister(_ => handler(new PosixSignalContext(signal)), null);
-        return registration;
-    }
-
-    [Detour(SignalType, "Dispose")]
-    private static void Unregister(PosixSignalRegistration registration) =>
-        Run.Part<Signals>().GetValueOrDefault(registration).Unregister();
+    [Detour(EnvironmentType, "GetCommandLineArgs")]
+    private static bool GetArguments(out string[]? result) =>
+        (result = Run.Process.Part<CommandLine>() is [_, ..] arguments ? [.. arguments] : null) is not null;
 
     [Replaces("System.Reflection.Assembly", "GetEntryAssembly")]
     private static Assembly? GetEntryAssembly() => Run.Process.Part<EntryAssembly>().Value;
@@ -99,16 +97,18 @@ internal static class EnvironmentDetours
     private static Assembly[] GetAssemblies()
     {
         AssemblyLoadContext context = AssemblyLoadContext.GetLoadContext(GetEntryAssembly() ?? typeof(World).Assembly)!;
+        ProgramBuild? build = Run.Process.Build;
+        using IDisposable? unwatched = InterceptedRun.PauseWatchdog();
         using var real = new RealScope();
-        return [.. AssembliesOfContexts.GetOrAdd(context, static context =>
+        return [.. build?.Context.Code ?? AssembliesOfContexts.GetOrAdd(context, static context =>
         [
             typeof(object).Assembly,
             .. PatchedRuntime.Assemblies.Select(static one => Path.GetFileNameWithoutExtension(one.File)).Distinct()
-                .Select(name => ApplicationName.TryLoad(context, new AssemblyName(name))).OfType<Assembly>(),
+                .Select(name => ProgramContext.TryLoad(context, new AssemblyName(name))).OfType<Assembly>(),
         ])];
     }
 
-    private sealed class Signals : Dictionary<PosixSignalRegistration, CancellationTokenRegistration>;
+    private sealed class CommandLine : List<string>;
 
     private sealed class ExportedVariables : Dictionary<string, string?>;
 

@@ -18,6 +18,21 @@ internal static class ExitDetours
     private static Handlers Own => Run.Process.Machine == Run.World.Harness ? Run.Part<Handlers>()
         : (Handlers)(Run.Process.Incarnation.Handlers ??= new Handlers());
 
+    /// <summary>Calls the handlers of the exit. Returns the failure of the process, if one throws or the exit code is not 0.</summary>
+    /// <param name="code">The result of the entry point, if it has one.</param>
+    public static Exception? RaiseExit(int? code)
+    {
+        Own.Code = code ?? Own.Code;
+        return Own.RaiseExit();
+    }
+
+    /// <summary>Ends the running process, as a signal does that it has not handled. That is no failure.</summary>
+    public static void EndOnSignal(int code, bool raisesExit)
+    {
+        Own.Code = code;
+        End(raisesExit && Own.RaiseExit() is { } failure and not ProcessExitException ? failure : null);
+    }
+
     [Replaces(EnvironmentType, "Exit")]
     private static void Exit(int code)
     {
@@ -28,7 +43,12 @@ internal static class ExitDetours
 
     // A failed Debug.Assert ends here too.
     [Replaces(EnvironmentType, "FailFast")]
-    private static void FailFast(string? message) => End(Describe($"Environment.FailFast(\"{message}\")"));
+    private static void FailFast(string? message)
+    {
+        const int AbortedCode = 134;
+        Own.Code = AbortedCode;
+        End(Describe($"Environment.FailFast(\"{message}\")"));
+    }
 
     [Replaces(PatchedFiles.HookType, "FindExitCode")]
     private static ref byte FindExitCode() => ref Unsafe.As<int, byte>(ref Own.Code);
@@ -95,6 +115,8 @@ internal static class ExitDetours
         private Thread? _exiting;
 
         public ref int Code => ref _code;
+
+        public int ExitCode => _code;
 
         public EventHandler? Exit { get; set; }
 

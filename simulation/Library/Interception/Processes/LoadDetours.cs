@@ -8,6 +8,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
+using SimGraph.Simulation.Interception.Programs;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -34,10 +35,16 @@ internal static class LoadDetours
     private static bool LoadFromPath(AssemblyLoadContext context, string? path, out Assembly? result)
     {
         result = null;
-        if (path is null || !Path.IsPathFullyQualified(path) || IsKnown(path = Path.GetFullPath(path)) || !IsForTests(path)
-            || Read(context, path) is not [var image, var symbols])
+        if (path is null || !Path.IsPathFullyQualified(path))
         {
             return false;
+        }
+
+        path = Path.GetFullPath(path);
+        if ((result = LoadOfProgram(context, path)) is not null || IsKnown(path) || !IsForTests(path)
+            || Read(context, path) is not [var image, var symbols])
+        {
+            return result is not null;
         }
 
         using var stream = new MemoryStream(_rewritten = image, 0, image.Length, writable: false, publiclyVisible: true);
@@ -68,6 +75,22 @@ internal static class LoadDetours
             image = newImage;
             symbols = newSymbols;
         }
+    }
+
+    // Returns null unless a built program loads a file of its build. For that program, its own context is the default one.
+    private static Assembly? LoadOfProgram(AssemblyLoadContext context, string path)
+    {
+        if ((PatchedRuntime.Current as InterceptedRun)?.Process.Build is not { } build || build.RealPathOf(path) is not { } file)
+        {
+            return null;
+        }
+
+        using IDisposable? unwatched = InterceptedRun.PauseWatchdog();
+        using var real = new RealScope();
+        context = context == AssemblyLoadContext.Default || context == AssemblyLoadContext.GetLoadContext(build.Entry) ? build.Context
+            : context;
+        return !File.Exists(file) ? null : context == build.Context && build.Context.Files.Contains(file)
+            ? context.LoadFromAssemblyName(AssemblyName.GetAssemblyName(file)) : context.LoadFromAssemblyPath(file);
     }
 
     private static ConditionalWeakTable<Assembly, string> OverrideLocations()
@@ -110,7 +133,10 @@ internal static class LoadDetours
     {
         try
         {
-            return InterceptedRun.Really(() => LateRewriter.Rewrite(context, path, image, symbols));
+            using IDisposable? unwatched = InterceptedRun.PauseWatchdog();
+            return InterceptedRun.Really(() => LateRewriter.Rewrite(
+                [Path.GetDirectoryName(path) ?? PatchedRuntime.OutputFolder, PatchedRuntime.OutputFolder],
+                name => ProgramContext.TryLoad(context, new AssemblyName(name))?.Location, image, symbols, isOfProgram: false));
         }
         catch (NotSupportedException failure)
         {

@@ -28,8 +28,12 @@ internal static class ProcessDetours
 
     // The real name depends on the runner of the tests. Two starts of one program have the same name.
     [Replaces(ProcessType, "get_ProcessName")]
-    private static string GetName(Process process) => Require(process).Process.Machine is var machine
-        && machine.Program?.Method == Run.Process.Machine.Program?.Method ? $"{Assembly.GetEntryAssembly()?.GetName().Name}" : machine.Name;
+    private static string GetName(Process process) => Require(process).Process switch
+    {
+        { Intercepted: SimulatedProcess { Build: { } build } } => $"{build.Entry.GetName().Name}",
+        { Machine: var machine } => machine.Program?.Method == Run.Process.Machine.Program?.Method
+            ? $"{Assembly.GetEntryAssembly()?.GetName().Name}" : machine.Name,
+    };
 
     [Replaces(ProcessType, "ToString")]
     private static string Describe(Process process) => $"{typeof(Process)} ({(process.HasExited ? "ended" : process.ProcessName)})";

@@ -49,13 +49,31 @@ internal static class SettingDetours
     [Detour(UriParserType, "FindOrFetchAsUnknownV1Syntax")]
     private static bool FindParser(string scheme, out UriParser? result) => Own.UriParsers.TryGetValue(scheme, out result);
 
+    // After a violation the thread never continues, so the program can neither catch it nor act on its broken state.
+    private static void Check(string method, bool condition, string name, string? details, string? file, int line)
+    {
+        if (PatchedRuntime.Current is not InterceptedRun { Process.Machine: var machine } run)
+        {
+            return;
+        }
+
+        if (ServiceChecks.ViolationOf(machine, method, condition, name, details, file, line) is { } violation)
+        {
+            run.World.Fail(violation);
+            throw run.Waits.WaitForever();
+        }
+
+        ServiceChecks.Count(machine.Probes, method, condition, name);
+    }
+
     private sealed class Settings
     {
         public Dictionary<string, LocalDataStoreSlot> Slots => field ??= [];
 
         public Dictionary<string, UriParser> UriParsers => field ??= [];
 
-        public Dictionary<string, object?> Data { get; } = [];
+        public Dictionary<string, object?> Data { get; } =
+            new() { [ServiceChecks.Entry] = new Action<string, bool, string, string?, string?, int>(Check) };
 
         public Dictionary<string, bool> Switches { get; } = [];
     }

@@ -43,6 +43,10 @@ internal sealed class Baton(InterceptedRun run)
         return _all.GetValueOrDefault(id);
     }
 
+    /// <summary>Returns the threads that the code of a process has started, and that have not ended.</summary>
+    public IEnumerable<Thread> StartedBy(Incarnation process) =>
+        from one in _live where one is { Kind: RunThreadKind.Started, HasEnded: false } && one.Starter == process select one.Thread;
+
     public SchedulerEnd Drive(Func<SchedulerEnd> loop)
     {
         (_loop, _context) = (loop, ExecutionContext.Capture());

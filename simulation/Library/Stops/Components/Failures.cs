@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Net.WebSockets;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Stops.Components;
 
@@ -12,8 +13,8 @@ internal static class Failures
         || (exception is not null && IsOfInputOrOutput(exception.InnerException));
 #pragma warning restore RS0030
 
-    /// <summary>Also accepts the ways in which code gives up waiting.</summary>
+    /// <summary>Also accepts the ways in which code gives up, such as an exit code.</summary>
     public static bool IsOfEnvironment(Exception? exception) => exception is not null
-        && (exception is TimeoutException or OperationCanceledException || IsOfInputOrOutput(exception)
+        && (exception is TimeoutException or OperationCanceledException or ProcessExitException || IsOfInputOrOutput(exception)
             || IsOfEnvironment(exception.InnerException));
 }

@@ -166,6 +166,7 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     private void GiveUp()
     {
         lab.World.Count(UserCounters.NotStarted);
+        lab.IsAbandoned = true;
         lab.Machine.Crash();
     }
 

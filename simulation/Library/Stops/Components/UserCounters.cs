@@ -13,6 +13,9 @@ internal static class UserCounters
     /// <summary>Counts the plans in which the fault has kept the start from returning.</summary>
     public const string NotStarted = "not started because of the fault";
 
+    /// <summary>Counts the plans in which the process has ended at once, as on a SIGTERM that it does not handle.</summary>
+    public const string Exited = "ended without a stop";
+
     /// <summary>Counts the calls that have returned without an exception.</summary>
     public const string Succeeded = "successful calls";
 
@@ -20,6 +23,8 @@ internal static class UserCounters
     public const string FailedCalls = "failed calls";
 
     public const string NoCallSucceeded = "no call has succeeded, so the stop has met no work";
+
+    public const string AtOnce = "at once, by Environment.Exit or on a SIGTERM that it has not handled";
 
     private const string FirstCallThrew = "the first call threw ";
 

@@ -67,6 +67,8 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Deleg
                 : $"timers, connections and files in {Count(UserCounters.Failed, "plan")} whose fault made the component throw",
             !report.Counters.ContainsKey(UserCounters.NotStarted) ? null
                 : $"the stop in {Count(UserCounters.NotStarted, "plan")} whose fault kept the start from returning",
+            !report.Counters.ContainsKey(UserCounters.Exited) ? null
+                : $"the stop in {Count(UserCounters.Exited, "plan")} whose process has ended {UserCounters.AtOnce}",
             "later stops (set RunTime)",
             PatchedRuntime.IsLoaded ? "races at fields that are not volatile" : "races between threads",
         ];

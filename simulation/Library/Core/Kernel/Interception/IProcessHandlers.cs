@@ -3,6 +3,8 @@ namespace SimGraph.Simulation.Kernel.Interception;
 /// <summary>What the code of an intercepted process has asked .NET to do at its end. Each call runs that code, and may block.</summary>
 internal interface IProcessHandlers
 {
+    int ExitCode { get; }
+
     /// <summary>Whether the process continues after an exception that nothing has caught, outside its main task.</summary>
     bool Handles(Exception exception);
 

@@ -55,6 +55,9 @@ internal static class PatchedFiles
     /// </summary>
     public const string Assemblies = "assemblies.txt";
 
+    /// <summary>The file in the folder with a line for each referenced project, such as <c>Shop|../../Shop/bin/Shop.dll</c>.</summary>
+    public const string Projects = "projects.txt";
+
     /// <summary>The folder, beside the patched core library, with the copy of the patcher that rewrites what a run loads.</summary>
     public const string PatcherFolder = "patcher";
 
@@ -68,6 +71,10 @@ internal static class PatchedFiles
     public static bool IsOfCompiler(string className) =>
         className.StartsWith("<>", StringComparison.Ordinal) || className.StartsWith("<PrivateImpl", StringComparison.Ordinal)
         || className == BridgeType;
+
+    /// <summary>Whether a file is an assembly of the simulator, or of its database. The checks are part of a service.</summary>
+    public static bool IsOfSimGraph(string file) =>
+        file.StartsWith("SimGraph.", StringComparison.OrdinalIgnoreCase) && file != "SimGraph.Checks.dll";
 
     /// <summary>Identifies a static field within its class (FNV-1a).</summary>
     public static long HashOf(string field) =>
