@@ -149,6 +149,17 @@ public sealed class BuiltProgramTests
     }
 
     [Fact]
+    public void A_rare_path_is_taken_in_some_runs_and_never_outside()
+    {
+        static bool IsTaken(int seed) => Runs.Passing(
+            static _ => Task.Run(static () => Enumerable.Range(0, 50).Any(static _ => Check.Buggify("small-batch"))), (ulong)seed)
+            .Faults.ContainsKey("chance-point.small-batch");
+
+        Assert.InRange(Enumerable.Range(1, 40).Count(IsTaken), 3, 20);
+        Assert.DoesNotContain(true, Enumerable.Range(0, 50).Select(static _ => Check.Buggify("small-batch")));
+    }
+
+    [Fact]
     public void A_pass_names_a_condition_that_has_never_held()
     {
         var scenario = new FunctionScenario(

@@ -8,9 +8,12 @@ namespace SimGraph.Checks;
 /// </summary>
 public static class Check
 {
-    // The contract with every version of the simulator: method, condition, name, details, file and line.
-    private static readonly Action<string, bool, string, string?, string?, int>? Report =
+    // The contract with every version of the simulator. A report has the method, the condition, the name, details, the file and the line.
+    // A simulator that shares its process with ordinary tests sets these properties itself.
+    private static Action<string, bool, string, string?, string?, int>? Report { get; set; } =
         AppContext.GetData("SimGraph.Checks.Report") as Action<string, bool, string, string?, string?, int>;
+
+    private static Func<string, bool>? Draw { get; set; } = AppContext.GetData("SimGraph.Checks.Draw") as Func<string, bool>;
 
     internal static bool IsSimulated => Report is not null;
 
@@ -43,4 +46,11 @@ public static class Check
     /// <summary>States that this call must be executed at least once in a campaign. The simulator reports it otherwise.</summary>
     /// <param name="name">The name of the probe. It must be a constant for the simulator to notice that no run executes the call.</param>
     public static void Reachable(string name) => Report?.Invoke(nameof(Reachable), true, name, null, null, 0);
+
+    /// <summary>
+    /// Returns true now and then in the simulator, and never outside it. Take a rare but legal path then, such as a batch of one item or
+    /// an early expiry. A quarter of the runs enable a name, and a quarter of its calls then return true, until the faults end.
+    /// </summary>
+    /// <param name="name">Identifies the path.</param>
+    public static bool Buggify(string name) => Draw?.Invoke(name) is true;
 }

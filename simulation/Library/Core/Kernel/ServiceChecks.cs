@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Runtime.Loader;
 using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Simulation.Kernel;
@@ -6,11 +8,32 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>Evaluates the calls that a service makes to the package SimGraph.Checks.</summary>
 internal static class ServiceChecks
 {
-    /// <summary>The entry of <c>AppContext</c> in which the package looks for the simulator.</summary>
-    public const string Entry = "SimGraph.Checks.Report";
+    /// <summary>The entries of <c>AppContext</c> in which the package looks for the simulator.</summary>
+    public const string Entry = "SimGraph.Checks.Report", DrawEntry = "SimGraph.Checks.Draw";
 
     /// <summary>The methods of the package whose calls declare a probe.</summary>
     public const string Sometimes = "Sometimes", Reachable = "Reachable";
+
+    private static readonly ConditionalWeakTable<AssemblyLoadContext, Type?> Connected = [];
+
+    private static Machine? RunningMachine => SynchronizationContext.Current switch
+    {
+        SimulatedTask task => task.Incarnation.Machine,
+        EventContext timer => timer.Process?.Machine,
+        _ => null,
+    };
+
+    /// <summary>Lets the package reach the runs of a process on plain .NET. An ordinary test may have initialized it already.</summary>
+    public static void Connect() => Connected.GetOrAdd(
+        AssemblyLoadContext.CurrentContextualReflectionContext ?? AssemblyLoadContext.Default,
+        static _ =>
+        {
+            Type? check = Type.GetType("SimGraph.Checks.Check, SimGraph.Checks");
+            check?.GetProperty(nameof(Report), RuntimeMembers.Any)
+                ?.SetValue(null, new Action<string, bool, string, string?, string?, int>(Report));
+            check?.GetProperty("Draw", RuntimeMembers.Any)?.SetValue(null, (string name) => RunningMachine?.Probes.Buggify(name) is true);
+            return check;
+        });
 
     /// <summary>Returns the violation that ends the run at a call; null if the call only has to be counted.</summary>
     public static Violation? ViolationOf(
@@ -48,5 +71,22 @@ internal static class ServiceChecks
                 probes.Always(condition, name);
                 break;
         }
+    }
+
+    // The run ends with the current step.
+    private static void Report(string method, bool condition, string name, string? details, string? file, int line)
+    {
+        if (RunningMachine is not { } machine)
+        {
+            return;
+        }
+
+        if (ViolationOf(machine, method, condition, name, details, file, line) is { } violation)
+        {
+            machine.World.Fail(violation);
+            return;
+        }
+
+        Count(machine.Probes, method, condition, name);
     }
 }

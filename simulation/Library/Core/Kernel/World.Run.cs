@@ -69,6 +69,11 @@ public sealed partial class World
         SynchronizationContext? outer = SynchronizationContext.Current;
         using PatchedRuntime.Scope enclosing = PatchedRuntime.Use(null);
         bool isListening = !Options.HostsPrograms && !IsIntercepted;
+        if (isListening && !DotNetCode.IsSimulated)
+        {
+            ServiceChecks.Connect();
+        }
+
         World? outerWorld = EscapeListener.Enter(isListening ? this : null);
         Pool = Tasks is not null && isListening && EscapeListener.IsListening && LocalPoolQueue.Install() is { } queue
             ? new(this, Tasks, queue) : null;

@@ -72,8 +72,12 @@ internal static class SettingDetours
 
         public Dictionary<string, UriParser> UriParsers => field ??= [];
 
-        public Dictionary<string, object?> Data { get; } =
-            new() { [ServiceChecks.Entry] = new Action<string, bool, string, string?, string?, int>(Check) };
+        public Dictionary<string, object?> Data { get; } = new()
+        {
+            [ServiceChecks.Entry] = new Action<string, bool, string, string?, string?, int>(Check),
+            [ServiceChecks.DrawEntry] = static (string name) =>
+                (PatchedRuntime.Current as InterceptedRun)?.Process.Machine.Probes.Buggify(name) is true,
+        };
 
         public Dictionary<string, bool> Switches { get; } = [];
     }

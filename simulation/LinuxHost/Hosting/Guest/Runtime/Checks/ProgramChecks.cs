@@ -7,8 +7,11 @@ namespace SimGraph.Hosting.Guest.Runtime.Checks;
 internal static class ProgramChecks
 {
     /// <summary>Call before the first process starts: each one begins with a copy of the simulator's data.</summary>
-    public static void Install() =>
+    public static void Install()
+    {
         AppContext.SetData(ServiceChecks.Entry, new Action<string, bool, string, string?, string?, int>(Report));
+        AppContext.SetData(ServiceChecks.DrawEntry, static (string name) => Caller.Process?.Platform.Probes.Buggify(name) is true);
+    }
 
     private static void Report(string method, bool condition, string name, string? details, string? file, int line)
     {
