@@ -32,6 +32,11 @@ internal sealed partial class BytePipe
         }
 
         ReadOnlySpan<byte> chunk = bytes[..length];
+        if (_network.WantsMessages && TryHold(chunk))
+        {
+            return length;
+        }
+
         NetworkFault fault = _network.Faults.OfChunk(_sender.Host.Machine);
         if (fault == NetworkFault.None)
         {
@@ -218,7 +223,7 @@ internal sealed partial class BytePipe
     private void Launch(FlightKind kind, int length, long delayTicks)
     {
         _lastArrival = Math.Max(_lastArrival, _link.ArrivalOf(length) + delayTicks);
-        _link.NoteDelay(_lastArrival - _scheduler.NowTicks, _lastArrival);
+        _link.NoteDelay(_lastArrival < HeldArrival ? _lastArrival - _scheduler.NowTicks : 0, _lastArrival);
         NoteObstacle();
         _flights.Add(new Flight(kind, length, _lastArrival, _scheduler.CurrentCause));
         if (!IsScheduled && !_isHeld)

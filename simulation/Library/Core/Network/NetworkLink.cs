@@ -31,7 +31,14 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
     public string? Fault => IsCut ? "cut" : network.World.Scheduler.NowTicks < Math.Max(_clogUntil, _slowUntil) ? "slow" : null;
 
     /// <summary>Until when, in ticks, data was lost or late. See <see cref="Disturbances"/>.</summary>
-    public long DisturbedUntil { get; private set; }
+    public long DisturbedUntil
+    {
+        get => HeldMessages > 0 ? Math.Max(field, network.World.Scheduler.NowTicks) : field;
+        private set;
+    }
+
+    /// <summary>The number of messages that the scenario holds.</summary>
+    public int HeldMessages { get; set; }
 
     /// <summary>The number of connects that wait for an answer.</summary>
     public int Connects { get; private set; }

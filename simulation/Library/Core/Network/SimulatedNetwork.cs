@@ -4,6 +4,7 @@
 //
 // The public members are for scenarios: they partition, clog, slow and heal links between machines during the run.
 
+using System.Text;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -15,6 +16,7 @@ public sealed class SimulatedNetwork : MachineDevice
 {
     private readonly List<NetworkHost?> _hosts = [];
     private readonly List<NetworkLink> _links = [];
+    private readonly List<WantedMessage> _wanted = [];
     private int _connections;
 
     internal SimulatedNetwork(World world, NetworkOptions options)
@@ -48,6 +50,26 @@ public sealed class SimulatedNetwork : MachineDevice
     internal LateCancellations LateCancellations { get; }
 
     internal BufferPool Buffers { get; } = new();
+
+    internal bool WantsMessages => _wanted.Count > 0;
+
+    /// <summary>
+    /// Holds the next message that one machine sends to another over TCP, from this call on. A message is the bytes of one write. Call
+    /// this before the send, and await the result afterwards.
+    /// </summary>
+    /// <param name="from">The sender.</param>
+    /// <param name="to">The receiver, which must be another machine.</param>
+    /// <param name="containing">A text that the message must contain in UTF-8, such as <c>POST /orders</c>. TLS hides all texts.</param>
+    /// <returns>A task that ends when the message has been sent.</returns>
+    public Task<HeldMessage> HoldAsync(Machine from, Machine to, string containing = "")
+    {
+        ArgumentNullException.ThrowIfNull(from);
+        ArgumentNullException.ThrowIfNull(to);
+        ArgumentNullException.ThrowIfNull(containing);
+        _wanted.Add(from != to ? new(from, to, Encoding.UTF8.GetBytes(containing))
+            : throw new ArgumentException("a message within one machine cannot be held", nameof(to)));
+        return _wanted[^1].Held.Task;
+    }
 
     /// <summary>
     /// Cuts the link between two machines in one or both directions. Bytes are held until the link heals or their sender times out.
@@ -158,6 +180,21 @@ public sealed class SimulatedNetwork : MachineDevice
         {
             end.Outgoing.LoseInFlight();
         }
+    }
+
+    /// <summary>Ends the oldest wait for a message that these bytes satisfy; null if there is none.</summary>
+    internal WantedMessage? TakeWanted(NetworkLink link, ReadOnlySpan<byte> bytes)
+    {
+        foreach (WantedMessage wanted in _wanted)
+        {
+            if (wanted.From == link.From.Machine && wanted.To == link.To.Machine && bytes.IndexOf(wanted.Part) >= 0)
+            {
+                _wanted.Remove(wanted);
+                return wanted;
+            }
+        }
+
+        return null;
     }
 
     internal bool IsIsolated(Machine machine) => HostOf(machine).IsIsolated;
