@@ -12,6 +12,7 @@ using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Rules.Protocols.PostgreSql;
 using SimGraph.Rules.Protocols.Redis;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Interception.Native;
 using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Interception.Threads;
@@ -141,6 +142,8 @@ internal sealed class InterceptedRun : IInterception
             (self.IsMain, self.Settings) = (false, null);
         }
     }
+
+    public Action Begin(MachineFaultKind kind, Machine machine) => Kernel.Faults.Begin(kind, machine);
 
     public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result);
 

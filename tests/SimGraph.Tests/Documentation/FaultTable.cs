@@ -50,7 +50,7 @@ internal static class FaultTable
     private static string DefaultOf(MachineFaultKind kind) => kind switch
     {
         _ when FaultKinds.IsOfCall(kind) => CallFault.Of(kind).IsTriedByDefault ? "in sweeps" : "no",
-        _ when SystemSwarm.IsOptIn(kind) => "no",
+        _ when FaultKinds.IsOptIn(kind) => "no",
         _ when FaultKinds.IsDiskError(kind) => "with `restart`",
         _ => "yes",
     };

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Time;
@@ -47,9 +48,21 @@ public sealed class RandomFaultsTests
     }
 
     [Fact]
+    public void The_default_has_every_kind_that_a_hosted_system_has_by_default()
+    {
+        IEnumerable<MachineFaultKind> drawn = Plans(20 * Second, new())
+            .SelectMany(static plan => plan.Faults.Select(static one => one.Kind).Concat(plan.Triggers.Select(static one => one.Kind)));
+
+        Assert.Equal(
+            SwarmTable.OfServices.Rows.SelectMany(static row => row.Kinds).Where(static kind => !FaultKinds.IsOptIn(kind)).Order(),
+            drawn.Distinct().Order());
+    }
+
+    [Fact]
     public void Wrong_options_are_refused()
     {
-        Assert.Matches("CutOff.*Wipe", Assert.Throws<ArgumentException>(static () => new RandomFaultOptions { Kinds = [Wipe] }).Message);
+        Assert.Matches("CutOff.*Clone", Assert.Throws<ArgumentException>(static () => new RandomFaultOptions { Kinds = [Clone] }).Message);
+        Assert.Contains("SimGraph.Interception", Play(StatError, WriteAsync).Violation?.Message, StringComparison.Ordinal);
         Assert.Throws<ArgumentException>(static () => new RandomFaultOptions { Kinds = [] });
         Assert.Throws<ArgumentOutOfRangeException>(static () => new RandomFaultOptions { LongestOutage = TimeSpan.Zero });
     }

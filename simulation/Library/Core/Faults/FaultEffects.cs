@@ -43,6 +43,9 @@ internal sealed class FaultEffects(World world)
         Action Shared(object subject, Action begin, Action end) => Share(fault, fault.Kind, subject, _ => begin(), end);
     }
 
+    /// <summary>Spares the sockets within a machine, through which libraries such as NetMQ connect their own threads.</summary>
+    public Action ResetRemoteConnections(Machine machine) => Instant(() => world.Network.ResetConnections(machine, sparesLocal: true));
+
     /// <summary>Adds a fault to an effect, and returns the action that removes it.</summary>
     /// <param name="fault">The fault.</param>
     /// <param name="kind">Identifies the effect, together with the subject.</param>

@@ -14,6 +14,16 @@ internal static class FaultKinds
     public static bool IsSupported(MachineFaultKind kind) =>
         Enum.IsDefined(kind) && kind is not (Clone or FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting or Starve);
 
+    /// <summary>
+    /// Whether only a list of faults enables the kind. Ordinary care does not withstand these: they need replication, file locks, a
+    /// storage engine, or a connect to several addresses at once. Even SQLite's write-ahead log loses data after a failed flush.
+    /// </summary>
+    public static bool IsOptIn(MachineFaultKind kind) =>
+        kind is Wipe or StartTwice or OutputStall or DeadAddress or StatError or FailedFlush or FailingDevice or StorageOutage;
+
+    /// <summary>Whether the kind acts on the system calls of ordinary code, which a program on <c>IPlatform</c> does not make.</summary>
+    public static bool IsOfSystemCall(MachineFaultKind kind) => kind is OutputStall or DeadAddress or StatError;
+
     /// <summary>Whether the machine is off while the fault lasts.</summary>
     public static bool KeepsOff(MachineFaultKind kind) => kind is Crash or PowerLoss or PowerLossOfAll or Stop or Wipe;
 

@@ -132,11 +132,11 @@ public enum MachineFaultKind
     Clone,
 
     /// <summary><c>stat</c> fails for existing files.</summary>
-    /// <remarks>Only for hosted services.</remarks>
+    /// <remarks>Not supported by <see cref="MachineFaults"/>.</remarks>
     StatError,
 
     /// <summary>Each name resolves to a silent address, followed by the right ones.</summary>
-    /// <remarks>Only for hosted services.</remarks>
+    /// <remarks>Not supported by <see cref="MachineFaults"/>.</remarks>
     DeadAddress,
 
     /// <summary>
@@ -146,7 +146,7 @@ public enum MachineFaultKind
     LoseInFlight,
 
     /// <summary>Writes to standard output and standard error block.</summary>
-    /// <remarks>Only for hosted services.</remarks>
+    /// <remarks>Not supported by <see cref="MachineFaults"/>.</remarks>
     OutputStall,
 
     /// <summary>A rolling upgrade to another build.</summary>

@@ -26,14 +26,16 @@ internal sealed class RandomFaultDraws(string profile, World world, TimeSpan dur
         // A late answer does harm only if the other machines move on meanwhile, so these runs have no other faults.
         if (options.Kinds is [Clog] || (options.Kinds.Contains(Clog) && profile != Profiles.Lite && Choose("late", 4) == 0))
         {
-            return options.Kinds is [Clog] && HasLongOutages() ? WithLongOutages([]) : new() { Triggers = [.. LateAnswers()] };
+            return options.Kinds is [Clog] && HasLongOutages() ? WithLongOutages([]) : new() { Triggers = [.. AfterSends(Clog)] };
         }
 
         // A machine without files ignores the faults of its disk, so most runs do not spend their time on them.
-        MachineFaultKind[] all = [.. options.Kinds.Where(static kind => kind != Clog)];
+        MachineFaultKind[] all = [.. KindsOfRun().Where(static kind => kind != Clog)];
         MachineFaultKind[] kinds = Array.FindAll(all, static kind => !FaultKinds.IsOfDisk(kind));
         kinds = kinds is [] || (kinds.Length < all.Length && HasInThisRun("disk")) ? all : kinds;
-        return HasLongOutages() ? WithLongOutages(kinds) : new() { Faults = [.. AtTimes(kinds)], Triggers = [.. AtEvents(kinds)] };
+        RandomFaultPlan plan = HasLongOutages() ? WithLongOutages(kinds)
+            : new() { Faults = [.. AtTimes(kinds)], Triggers = [.. AtEvents(kinds)] };
+        return kinds.Contains(LoseInFlight) ? plan with { Triggers = [.. plan.Triggers, .. AfterSends(LoseInFlight)] } : plan;
     }
 
     private static TimeSpan Min(TimeSpan first, TimeSpan second) => first < second ? first : second;
@@ -44,22 +46,35 @@ internal sealed class RandomFaultDraws(string profile, World world, TimeSpan dur
 
     private bool HasInThisRun(string feature) => world.ChooseOptional($"machine.fault.{feature}", 3) == 2;
 
+    // Many kinds at once would hide each other's effects, and would leave too few crashes.
+    private IEnumerable<MachineFaultKind> KindsOfRun()
+    {
+        if (!options.HasDefaultKinds || !HasInThisRun("uncommon"))
+        {
+            return options.HasDefaultKinds ? RandomFaultOptions.Common : options.Kinds;
+        }
+
+        MachineFaultKind[] uncommon = [.. options.Kinds.Except(RandomFaultOptions.Common)];
+        MachineFaultKind first = uncommon[Choose("uncommon.kind", uncommon.Length)];
+        return [.. options.Kinds.Where(kind => kind == first || Choose($"uncommon.{FaultKinds.NameOf(kind)}", 3) == 2)];
+    }
+
     private bool HasLongOutages() => _longMax > _shortMax && HasInThisRun("long");
 
     private TimeSpan Below(string name, TimeSpan max) =>
         TimeSpan.FromMilliseconds(1 + Choose(name, Math.Max(1, (int)max.TotalMilliseconds)));
 
     /// <summary>
-    /// Draws delays of all links of a machine that has just sent something, so that the answer is old when it arrives. A fault at a random
-    /// time hardly ever falls between a request and its answer.
+    /// Draws faults of a machine that has just sent something, so that a message is lost, or its answer is old when it arrives. A fault at
+    /// a random time hardly ever falls between a request and its answer.
     /// </summary>
-    private IEnumerable<TriggeredFault<MachineFaultKind>> LateAnswers()
+    private IEnumerable<TriggeredFault<MachineFaultKind>> AfterSends(MachineFaultKind kind)
     {
         TimeSpan pauseMax = Min(TimeSpan.FromSeconds(1), during);
         for (TimeSpan from = Below("late.pause", pauseMax); from < during; from += Below("late.pause", pauseMax))
         {
             TimeSpan delay = Below("late.delay", _shortMax);
-            yield return new(from, "send", Choose("late.skip", 8), Machine: 0, Clog, Argument: 0, delay);
+            yield return new(from, "send", Choose("late.skip", 8), Machine: 0, kind, Argument: 0, delay);
             from += delay;
         }
     }
@@ -86,18 +101,18 @@ internal sealed class RandomFaultDraws(string profile, World world, TimeSpan dur
         for (TimeSpan at = Below("pause", pauseMax); at < during; at += Below("pause", pauseMax))
         {
             MachineFaultKind kind = kinds[Choose("kind", kinds.Length)];
-            var fault = new MachineFault(at, kind, machine, PeerFor(kind), Below("duration", _shortMax / speed));
+            var fault = new MachineFault(at, kind, machine, AmountOf(kind), Below("duration", _shortMax / speed));
             yield return fault;
             at += fault.Duration;
         }
     }
 
-    private int PeerFor(MachineFaultKind kind) => kind == Partition ? Choose("peer", 100_000) : 0;
+    private int AmountOf(MachineFaultKind kind) => RandomFaultOptions.Common.Contains(kind) ? 0 : Choose("peer", 100_000);
 
     private RandomFaultPlan WithLongOutages(MachineFaultKind[] kinds)
     {
         // To its peers, the three ways to be off are one kind of outage.
-        MachineFaultKind[] lasting = [.. kinds.Where(static kind => kind is not (WriteError or FailedFlush))
+        MachineFaultKind[] lasting = [.. kinds.Where(static kind => kind is not (WriteError or FailedFlush) && !FaultKinds.IsInstant(kind))
             .SelectMany(static kind => Enumerable.Repeat(kind, kind is Pause or Suspend or CutOff or Partition ? 3 : 1))
             .Concat(options.Kinds.Where(static kind => kind == Clog))];
         List<MachineFault> faults = [.. AtTimes(kinds)];
@@ -114,11 +129,11 @@ internal sealed class RandomFaultDraws(string profile, World world, TimeSpan dur
             if (!FaultKinds.IsOfDisk(kind) && Choose("long.at-event", 3) == 2)
             {
                 string name = Choose("long.event", 2) == 0 ? "send" : "deliver";
-                triggers.Add(new(at, name, Choose("long.skip", 4), machine + 1, kind, PeerFor(kind), duration));
+                triggers.Add(new(at, name, Choose("long.skip", 4), machine + 1, kind, AmountOf(kind), duration));
             }
             else
             {
-                faults.Add(new(at, kind, machine, PeerFor(kind), duration));
+                faults.Add(new(at, kind, machine, AmountOf(kind), duration));
             }
         }
 

@@ -5,17 +5,17 @@ namespace SimGraph.Simulation.Faults;
 /// <summary>Selects the faults of <see cref="RandomFaults"/>.</summary>
 public sealed record RandomFaultOptions
 {
-    // FailedFlush is not a default, because even SQLite's write-ahead log loses data under it, which an application cannot repair.
-    // The bytes of the failed flush stay readable but are not durable, so the next process builds on data that a power loss removes.
-    private static readonly MachineFaultKind[] Defaults =
+    /// <summary>The kinds that find most defects. With the default list, two thirds of the runs have only these.</summary>
+    internal static readonly MachineFaultKind[] Common =
         [Crash, PowerLoss, Stop, Pause, CutOff, Clog, DiskFull, DiskStall, ReadError, WriteError];
 
-    private static readonly MachineFaultKind[] Supported = [.. Defaults, Partition, Suspend, FailedFlush];
+    private static readonly MachineFaultKind[] Supported = [.. Common.Union(Enum.GetValues<MachineFaultKind>().Where(CanBeDrawn))];
+    private static readonly IReadOnlyList<MachineFaultKind> Defaults = [.. Supported.Where(static kind => !FaultKinds.IsOptIn(kind))];
 
     /// <summary>
-    /// The kinds to draw. By default <c>Crash</c>, <c>PowerLoss</c>, <c>Stop</c>, <c>Pause</c>, <c>CutOff</c>, <c>Clog</c>,
-    /// <c>DiskFull</c>, <c>DiskStall</c>, <c>ReadError</c> and <c>WriteError</c>. The list may also have <c>Partition</c>, <c>Suspend</c>
-    /// and <c>FailedFlush</c>.
+    /// The kinds to draw. By default those that any production system meets: machines that end or pause, broken and slow links, resets,
+    /// lost responses, failures of DNS, wrong clocks, and disks that fill up, stall or fail a call. Those that need replication or a
+    /// storage engine must be listed, such as <c>Wipe</c>, <c>StartTwice</c> and <c>FailedFlush</c>.
     /// </summary>
     /// <exception cref="ArgumentException">The list is empty, or has another kind.</exception>
     public IReadOnlyList<MachineFaultKind> Kinds
@@ -28,7 +28,7 @@ public sealed record RandomFaultOptions
                 : throw new ArgumentException(
                     $"expected one or more of {string.Join(", ", Supported)}, but got [{string.Join(", ", value)}]", nameof(Kinds));
         }
-    } = [.. Defaults];
+    } = Defaults;
 
     /// <summary>How long one fault lasts at most. By default half the time of the faults, or 3 seconds if that is more.</summary>
     /// <exception cref="ArgumentOutOfRangeException">It is less than a millisecond.</exception>
@@ -41,4 +41,10 @@ public sealed record RandomFaultOptions
             field = value;
         }
     }
+
+    internal bool HasDefaultKinds => ReferenceEquals(Kinds, Defaults);
+
+    // The others need a call in progress, several steps, a second build or the help of the scenario.
+    private static bool CanBeDrawn(MachineFaultKind kind) => !FaultKinds.IsOfCall(kind)
+        && kind is not (FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting or Upgrade or Clone or Starve);
 }

@@ -4,6 +4,7 @@
 
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Simulation.Faults;
 
@@ -12,6 +13,8 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
     : MachineFaultPlayer(world, clock, () => machines, StopTimeout, static machine => machine.Restart())
 {
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
+
+    private const int WindowBytes = 64 * 1024;
 
     private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
 
@@ -22,11 +25,22 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
         // Sweeps have durations of their own.
         duration = duration > longestOutage ? longestOutage.Value : duration;
         Fault fault = base.Translate(kind, machine, duration, amount, other);
+        Machine[] peers = [.. World.Machines.Where(peer => peer != machine)];
+        peers = peers is [] ? [] : [peers[Math.Abs(amount % peers.Length)]];
+
+        // The amount is a random number, whose parts select the peer, the direction and the size.
+        (int sign, int size) = (amount / 100 % 2 == 0 ? 1 : -1, Math.Abs(amount / 200));
         return kind switch
         {
-            MachineFaultKind.Clog => fault with { Others = World.Machines, Amount = Math.Max(1, (int)duration.TotalMilliseconds) },
-            MachineFaultKind.Partition when World.Machines.Where(peer => peer != machine).ToArray() is [_, ..] peers =>
-                fault with { Others = [peers[Math.Abs(amount % peers.Length)]], IsDetached = false },
+            Clog => fault with { Others = World.Machines, Amount = Math.Max(1, (int)duration.TotalMilliseconds) },
+            Partition or OneWayCut when peers is [_, ..] => fault with { Others = peers, IsInbound = sign > 0, IsDetached = false },
+
+            // What waits for the link at the end of the fault must not be late for much longer.
+            Slow => fault with { Others = peers, Amount = (int)(WindowBytes / Math.Max(duration.TotalSeconds, 0.1)) + 1 },
+
+            // The clock is put right at the end: from up to a minute, or from up to 0.64 %.
+            ClockJump => fault with { Amount = sign * (100 << (size % 10)), IsDetached = false },
+            ClockDrift => fault with { Amount = sign * (100 << (size % 7)), IsDetached = false },
 
             // The machine gets no other fault meanwhile. A stop on a stalled disk could not keep its time limit.
             _ when FaultKinds.IsOfDisk(kind) => fault with { IsDetached = false },
@@ -51,7 +65,18 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
 
     protected override Action Begin(Fault fault, Machine machine)
     {
-        Action end = base.Begin(fault, machine);
+        Action end = fault.Kind switch
+        {
+            StartTwice => StartCopy(fault, machine),
+            ResetConnections => Effects.ResetRemoteConnections(machine),
+            _ when FaultKinds.IsOfSystemCall(fault.Kind) => World.Interceptor!.Begin(fault.Kind, machine),
+            _ => base.Begin(fault, machine),
+        };
+        if (fault.Kind == StatError && machine.Process is { } affected)
+        {
+            Supervise(affected);
+        }
+
         if (!FaultKinds.IsDiskError(fault.Kind))
         {
             return end;
@@ -60,6 +85,16 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
         SimulatedDisk disk = machine.Disk;
         disk.CallFailed += Supervise;
         return end + (() => disk.CallFailed -= Supervise);
+    }
+
+    // The copy may refuse to run. Damage to the files shows only when the first process reads them again.
+    private Action StartCopy(Fault fault, Machine machine)
+    {
+        World.CountFault(FaultKinds.NameOf(StartTwice));
+        Machine copy = World.AddMachine($"{machine.Name}-copy{World.Machines.Count}", machine.Options with { SharesDiskOf = machine });
+        copy.ExpectsFailure = copy.ExpectsTaskFailure = static failure => !Incarnation.IsDefect(failure);
+        copy.Boot(machine.Program!);
+        return (Action)copy.Crash + machine.Crash + (() => HoldOff(fault, machine)());
     }
 
     private void Supervise(Incarnation process)

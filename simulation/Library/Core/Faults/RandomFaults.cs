@@ -11,7 +11,8 @@ public static class RandomFaults
 {
     /// <summary>
     /// For the given time, the machines repeatedly crash, lose power, stop, pause, are cut off or get their messages late, and restart from
-    /// their disks. The disk of a machine that has written files also fills up, stalls or fails, and a program that then ends is restarted.
+    /// their disks. Some runs have resets, lost responses, failures of DNS or wrong clocks.
+    /// The disk of a machine that has written files also fills up, stalls or fails, and a program that then ends is restarted.
     /// Faults strike at random moments, and at events such as a flush. Most last up to 3 seconds, and some up to half of the time. Then
     /// everything heals, and all the machines are running. If the scenario is a function, a failure is shrunk to the faults that it needs.
     /// </summary>
@@ -35,6 +36,11 @@ public static class RandomFaults
         ArgumentNullException.ThrowIfNull(harness);
         ArgumentNullException.ThrowIfNull(machines);
         ArgumentNullException.ThrowIfNull(options);
+        if (!world.IsIntercepted && options.Kinds.Where(FaultKinds.IsOfSystemCall).ToArray() is [_, ..] impossible)
+        {
+            throw new ArgumentException($"{string.Join(", ", impossible)}: only with the package SimGraph.Interception", nameof(options));
+        }
+
         RandomFaultSource source = world.Options.RandomFaults ?? new(Profiles.Swarm, given: null);
         RandomFaultPlan plan = source.Take(world, duration, machines.Count, options);
         var player = new RandomFaultPlayer(world, harness.Clock, machines, options.LongestOutage);
@@ -60,7 +66,7 @@ public static class RandomFaults
 
     private sealed record Restarted(IReadOnlyList<Machine> Machines) : IFaultyMachines
     {
-        public bool MayLoseDisk(Machine machine) => false;
+        public bool MayLoseDisk(Machine machine) => true;
 
         public void Boot(Machine machine) => machine.Restart();
     }

@@ -35,7 +35,8 @@ internal static class PathCalls
         int error = Resolve(path, followsLast, out string place);
         NodeStatus? found = error == 0 ? StatusAt(place) : null;
         status = found.GetValueOrDefault();
-        return error == 0 && found is null ? ErrorNumber.NoSuchFile : error;
+        return error != 0 ? error : found is null ? ErrorNumber.NoSuchFile
+            : InterceptedRun.Current.Kernel.Faults.FailsStat(Machine, place) ? ErrorNumber.InputOutput : 0;
     }
 
     public static int ReadLink(string path, out string? target)

@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -120,6 +121,13 @@ internal static class ConsoleDetours
                 using var outside = new RealScope();
                 real().Write(value);
                 return;
+            }
+
+            InterceptedRun run = InterceptedRun.Current;
+            bool Flows() => !run.Kernel.Faults.IsActive(machine, SystemCallFault.OutputStall);
+            if (run.Waits.CanPause && run.Kernel.Faults.Strikes(machine, SystemCallFault.OutputStall))
+            {
+                run.Waits.Wait("the reader of its output", Timeout.InfiniteTimeSpan, Flows, Flows, isInterruptible: false);
             }
 
             foreach (char next in machine.World.Trace.IsRecording ? value.AsSpan() : [])

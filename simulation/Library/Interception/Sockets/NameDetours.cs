@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using SimGraph.Posix;
+using SimGraph.Posix.Faults;
 using SimGraph.Posix.Sockets;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
@@ -55,6 +56,9 @@ internal static class NameDetours
             name = world.AllMachines.FirstOrDefault(one => one.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.Name ?? name;
             IReadOnlyList<string> hosts = name == program.Machine.Name ? [name] : name == "localhost" ? [$"{IPAddress.Loopback}"]
                 : await program.Platform.Names.ResolveAsync(name, token);
+            bool isDead = hosts is [var host, ..] && host != program.Machine.Name && !IPAddress.TryParse(host, out _)
+                && program.Shared.Faults.Strikes(program.Machine, SystemCallFault.DeadAddress);
+            hosts = isDead ? [$"{SocketAddresses.AddressOf(MachineAddresses.Silent)}", .. hosts] : hosts;
             IPAddress[] addresses =
                 [.. hosts.Select(AddressOfHost).Where(one => family is AddressFamily.Unspecified || one.AddressFamily == family)];
             string? owner = !IPAddress.TryParse(name, out IPAddress? asked) ? name : IPAddress.IsLoopback(asked) ? "localhost"

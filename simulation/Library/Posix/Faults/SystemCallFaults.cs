@@ -1,4 +1,5 @@
 using SimGraph.Posix.Sockets;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Posix.Faults;
@@ -16,6 +17,14 @@ internal sealed class SystemCallFaults(Action healed, RunCauses causes)
 
     /// <summary>Set when an event that a step waits for occurs.</summary>
     public bool HasTriggered { get; set; }
+
+    /// <summary>Injects the fault that has the name of a kind, and returns the action that ends it.</summary>
+    public Action Begin(MachineFaultKind kind, Machine machine)
+    {
+        SystemCallFault fault = Enum.Parse<SystemCallFault>($"{kind}");
+        Inject(machine, fault);
+        return () => End(machine, fault);
+    }
 
     public void Inject(Machine machine, SystemCallFault fault)
     {

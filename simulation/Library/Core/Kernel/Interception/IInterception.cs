@@ -16,6 +16,9 @@ internal interface IInterception
     /// <summary>Is the first call of a process, and calls its program.</summary>
     Task StartAsync(Incarnation process, Func<Task> program);
 
+    /// <summary>Begins a fault of system calls, and returns the action that ends it.</summary>
+    Action Begin(Faults.MachineFaultKind kind, Machine machine);
+
     /// <summary>Adds what only the simulated system knows about a violation.</summary>
     RunResult Explain(RunResult result);
 }

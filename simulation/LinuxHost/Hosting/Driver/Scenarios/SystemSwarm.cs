@@ -96,13 +96,6 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         };
     }
 
-    /// <summary>
-    /// Whether only a list of faults enables the kind. Ordinary care does not withstand these: they need replication, file locks, a
-    /// storage engine, or a connect to several addresses at once.
-    /// </summary>
-    public static bool IsOptIn(MachineFaultKind kind) =>
-        kind is Wipe or StartTwice or OutputStall or DeadAddress or StatError or FailedFlush or FailingDevice or StorageOutage;
-
     private static string[] EventsOf(MachineFaultKind kind) => kind switch
     {
         LoseInFlight => [Answer],
@@ -121,7 +114,7 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         _ => FaultKinds.IsOfNetwork(kind) ? "a second service" : "a service in 'unreliable'",
     };
 
-    private bool IsAllowed(MachineFaultKind kind) => _system.RandomFaults?.Contains(kind) ?? !IsOptIn(kind);
+    private bool IsAllowed(MachineFaultKind kind) => _system.RandomFaults?.Contains(kind) ?? !FaultKinds.IsOptIn(kind);
 
     private HostedService[] TargetsOf(MachineFaultKind kind) => IsAllowed(kind) ? Array.FindAll(_services, one => MayHave(one, kind)) : [];
 

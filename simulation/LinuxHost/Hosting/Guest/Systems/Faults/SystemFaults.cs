@@ -86,12 +86,8 @@ internal sealed class SystemFaults(World world, TimeProvider clock, SystemMachin
 
             // Damage to the files shows only when the first process reads them again.
             StartTwice => (Action)machines.StartCopy(machine).Crash + machine.Crash + (() => machines.Recover(machine)),
-            ResetConnections => ResetRemoteConnections(machine),
-            StatError => FailCalls(machine, SystemCallFault.StatError),
-            DnsFailure => FailCalls(machine, SystemCallFault.DnsFailure),
-            DnsStall => FailCalls(machine, SystemCallFault.DnsStall),
-            DeadAddress => FailCalls(machine, SystemCallFault.DeadAddress),
-            OutputStall => FailCalls(machine, SystemCallFault.OutputStall),
+            ResetConnections => Effects.ResetRemoteConnections(machine),
+            _ when fault.Kind is DnsFailure or DnsStall || FaultKinds.IsOfSystemCall(fault.Kind) => calls.Begin(fault.Kind, machine),
             _ => base.Begin(fault, machine),
         };
     }
@@ -112,18 +108,5 @@ internal sealed class SystemFaults(World world, TimeProvider clock, SystemMachin
 
         // The fault may have been healed while the program was stopping.
         machines.Recover(machine);
-    }
-
-    // No firewall stands between the sockets of one machine. Libraries such as NetMQ connect their own threads through them.
-    private Action ResetRemoteConnections(Machine machine)
-    {
-        World.Network.ResetConnections(machine, sparesLocal: true);
-        return FaultEffects.Nothing;
-    }
-
-    private Action FailCalls(Machine machine, SystemCallFault fault)
-    {
-        calls.Inject(machine, fault);
-        return () => calls.End(machine, fault);
     }
 }
