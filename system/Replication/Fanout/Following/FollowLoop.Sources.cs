@@ -9,6 +9,7 @@ internal sealed partial class FollowLoop
     private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(1);
 
     private bool _isTrusted;
+    private bool _hasHeardNoLeader;
     private int _obstacles;
     private TimeSpan _followAgainAt;
     private (int Link, ulong Known, TimeSpan Since) _withoutLeader;
@@ -87,6 +88,7 @@ internal sealed partial class FollowLoop
     private async Task TakeNoLeaderAsync(CancellationToken cancellationToken)
     {
         _behindSince = null;
+        _hasHeardNoLeader = true;
         if (_withoutLeader.Link != _links || _withoutLeader.Known != _known || _known >= store.Next)
         {
             _withoutLeader = (_links, _known, Now);

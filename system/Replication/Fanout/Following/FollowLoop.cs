@@ -178,6 +178,8 @@ internal sealed partial class FollowLoop(
             case FanoutKind.Standing:
                 var standing = StandingMessage.Decode(payload.Span);
                 published.ShowHealth(standing.Health);
+                published.ShowLeader(isLacking: _hasHeardNoLeader);
+                _hasHeardNoLeader = false;
 
                 // Entries published by then may still be in flight on the SUB, so they count as a gap only if still missing at the next
                 // report.

@@ -29,6 +29,9 @@ internal sealed class PublishedFollowStatus
         }
     }
 
+    public void ShowLeader(bool isLacking) =>
+        _status = _status.SourceLacksLeader == isLacking ? _status : _status with { SourceLacksLeader = isLacking };
+
     public void ShowSource(NetworkAddress source, int links, bool keepsHealth)
     {
         ReplicaHealth health = keepsHealth ? _status.Health : ReplicaHealth.None;

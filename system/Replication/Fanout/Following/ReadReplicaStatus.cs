@@ -23,6 +23,9 @@ public sealed record ReadReplicaStatus
     /// <summary>That member's assessment of the replica; None until it has answered.</summary>
     public ReplicaHealth Health { get; init; }
 
+    /// <summary>Whether that member has answered its last report without knowing a leader, so that it may lack entries.</summary>
+    public bool SourceLacksLeader { get; init; }
+
     /// <summary>Why the last member that was tried cannot be followed; null once a member is followed.</summary>
     public string? Obstacle { get; init; }
 
