@@ -11,10 +11,11 @@ internal sealed class FeedHost
 #pragma warning restore CA1001
 {
     private readonly QueryMachine _machine;
-    private readonly SortedDictionary<ulong, GraphCommand> _published = [];
+    private readonly SortedDictionary<ulong, (GraphCommand Command, GraphOutcome Outcome)> _published = [];
     private readonly HashSet<ChangeFeed> _stopped = [];
     private TaskScope _scope;
     private int _count;
+    private ulong _applied;
 
     public FeedHost(QueryMachine machine)
     {
@@ -33,14 +34,26 @@ internal sealed class FeedHost
     {
         if (outcome.IsApplied)
         {
-            _published.Add(index, command);
+            _published.Add(index, (command, outcome));
             Last = index;
         }
 
+        _applied = index;
         Feed.Applied(index, command, outcome);
     }
 
-    public GraphCommand? FindPublished(ulong index) => _published.GetValueOrDefault(index);
+    /// <summary>Gives another feed the changes that it lacks. Returns false if the writer has yet to publish those of the state.</summary>
+    public bool TryPublishAgain(ChangeFeed feed, ulong state)
+    {
+        foreach ((ulong index, (GraphCommand command, GraphOutcome outcome)) in _published.Where(one => one.Key > feed.Last))
+        {
+            feed.Applied(index, command, outcome);
+        }
+
+        return state <= _applied;
+    }
+
+    public GraphCommand? FindPublished(ulong index) => _published.GetValueOrDefault(index).Command;
 
     /// <summary>Counts the changes published between two indexes, inclusive.</summary>
     public int CountPublished(ulong first, ulong last)

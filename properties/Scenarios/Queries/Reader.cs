@@ -42,7 +42,7 @@ internal sealed class Reader(QueryMachine machine, string name)
             switch (_random.Next(10))
             {
                 case 0:
-                    await FindNearestAsync(cancellation);
+                    await FindNearestAsync(scope, cancellation);
                     break;
                 case < 3:
                     await CountAsync(scope, view, cancellation);
@@ -208,11 +208,13 @@ internal sealed class Reader(QueryMachine machine, string name)
         }
     }
 
-    private async Task FindNearestAsync(CancellationToken cancellation)
+    private async Task FindNearestAsync(TaskScope scope, CancellationToken cancellation)
     {
         try
         {
-            await new NearestSearch(machine, _random).RunAsync(name, cancellation);
+            await (_random.Next(3) == 0
+                ? new ApproximateSearch(machine, _random).RunAsync(scope, cancellation)
+                : new NearestSearch(machine, _random).RunAsync(name, cancellation));
         }
         catch (Exception exception)
         {

@@ -49,6 +49,18 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
 
     internal ILogger Logger { get; }
 
+    /// <summary>The index of the last change that was published.</summary>
+    internal ulong Last
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _last;
+            }
+        }
+    }
+
     /// <summary>Calls a handler with every change from now on.</summary>
     /// <param name="name">Names the subscriber in reports.</param>
     /// <param name="handler">

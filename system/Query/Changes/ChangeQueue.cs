@@ -18,6 +18,7 @@ internal sealed class ChangeQueue(int capacity, long bytesMax)
     private readonly Queue<long> _offeredAt = new();
     private readonly AsyncSignal _signal = new();
     private long _offered;
+    private ChangeNotice? _taken;
     private ChangeNotice? _expired;
     private ChangeNotice? _gap;
     private bool _closed;
@@ -56,6 +57,15 @@ internal sealed class ChangeQueue(int capacity, long bytesMax)
         return fits;
     }
 
+    /// <summary>Returns the notices that wait, and the one that the reader has taken last unless it is back; null when closed.</summary>
+    public ChangeNotice[]? ListPending()
+    {
+        lock (_gate)
+        {
+            return _closed ? null : [.. ((ChangeNotice?[])[_taken, _expired, _gap]).OfType<ChangeNotice>(), .. _notices];
+        }
+    }
+
     /// <summary>Waits for a notice; null when closed.</summary>
     public async Task<ChangeNotice?> TakeAsync(CancellationToken cancellation)
     {
@@ -63,6 +73,7 @@ internal sealed class ChangeQueue(int capacity, long bytesMax)
         {
             lock (_gate)
             {
+                _taken = null;
                 if (_closed)
                 {
                     return null;
@@ -71,19 +82,19 @@ internal sealed class ChangeQueue(int capacity, long bytesMax)
                 if (_expired is { } expired)
                 {
                     _expired = null;
-                    return expired;
+                    return _taken = expired;
                 }
 
                 if (_notices.TryDequeue(out ChangeNotice? notice))
                 {
                     _offeredAt.Dequeue();
-                    return notice;
+                    return _taken = notice;
                 }
 
                 if (_gap is { } gap)
                 {
                     _gap = null;
-                    return gap;
+                    return _taken = gap;
                 }
             }
 
@@ -99,7 +110,7 @@ internal sealed class ChangeQueue(int capacity, long bytesMax)
             _closed = true;
             _notices.Clear();
             _offeredAt.Clear();
-            _gap = null;
+            (_taken, _gap) = (null, null);
         }
 
         _signal.Set();

@@ -58,6 +58,9 @@ public sealed class Subscription : IAsyncDisposable
 
     internal void Start() => _scope.Run("notify", NotifyAsync);
 
+    /// <summary>The notices that the handler has not completed, in any order; null once the subscription has ended.</summary>
+    internal ChangeNotice[]? ListPending() => _queue.ListPending();
+
     /// <summary>Returns false if the queue is full and the notice is missed.</summary>
     internal bool Offer(ChangeNotice notice) => _queue.Add(notice);
 

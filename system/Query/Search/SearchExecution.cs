@@ -75,7 +75,8 @@ internal sealed class SearchExecution(
 
     private async Task<StartElements> ChooseStartAsync() =>
         search is { Nearest: { IsApproximate: true } target, Limit: { } limit } && vectors?.FindOrBuild(view.Store, target) is { } index
-            ? StartElements.Near(_reader, index, target, limit, cancellation)
+            && StartElements.Near(_reader, index, target, limit, view.Index, cancellation) is { } near
+            ? near
             : await StartElements.ChooseAsync(_reader, search.Start);
 
     private async Task FindAsync(Func<GraphElement, ValueTask<bool>> onElement)

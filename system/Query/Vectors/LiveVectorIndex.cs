@@ -12,6 +12,7 @@ internal sealed class LiveVectorIndex(VectorTarget target, MemoryBudget budget)
     private readonly TaskCompletionSource _built = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private VectorIndex? _index;
+    private Subscription? _subscription;
 
     /// <summary>Null during the build, or if there are too many vectors.</summary>
     public VectorIndex? Index => Volatile.Read(ref _index);
@@ -25,13 +26,22 @@ internal sealed class LiveVectorIndex(VectorTarget target, MemoryBudget budget)
 
     public void Close() => _closed.TrySetResult();
 
+    /// <inheritdoc cref="VectorIndex.FindCandidates"/>
+    public ElementId[]? FindCandidates(ReadOnlySpan<float> vector, int count, ulong state, CancellationToken cancellation)
+    {
+        // The order matters: a notice that is no longer pending has either reached the index, or closed it.
+        return Index is { } index && _subscription!.ListPending() is { } pending && !IsClosed
+            ? index.FindCandidates(vector, count, state, pending, cancellation)
+            : null;
+    }
+
     public async Task RunAsync(GraphStore store, ChangeFeed changes, CancellationToken cancellation)
     {
         using MemoryLease memory = budget.Open();
         try
         {
             // Subscribing before the snapshot leaves no gap between the two.
-            await using Subscription subscription = changes.Subscribe("vector-index", ApplyAsync);
+            await using Subscription subscription = _subscription = changes.Subscribe("vector-index", ApplyAsync);
             await using CancellationTokenRegistration registration = cancellation.Register(Close);
             await BuildAsync(store, changes, memory, cancellation);
             await _closed.Task;

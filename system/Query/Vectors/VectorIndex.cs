@@ -14,6 +14,7 @@ namespace SimGraph.Query;
 public sealed class VectorIndex
 {
     private const int PageSize = 256;
+    private const int RecentMax = 1024;
     private readonly object _gate = new();
     private readonly string _key;
     private readonly VectorIndexOptions _options;
@@ -21,6 +22,10 @@ public sealed class VectorIndex
     private readonly HnswGraph _graph;
     private readonly HashSet<ElementId> _unfit = [];
     private readonly MemoryPeak _memory;
+
+    /// <summary>The latest changes of vectors, which are all those after the entry <see cref="_forgotten"/>.</summary>
+    private readonly Queue<(ulong Index, ElementId Node)> _recent = new();
+    private ulong _forgotten;
     private ulong _index;
 
     private VectorIndex(string key, VectorIndexOptions options, ulong index, MemoryLease memory)
@@ -30,7 +35,7 @@ public sealed class VectorIndex
         _options = options;
         _measure = new VectorMeasure(options.Distance, options.Dimensions);
         _graph = new HnswGraph(options, _measure);
-        _index = index;
+        _index = _forgotten = index;
     }
 
     /// <summary>The index of the last log entry that has been applied.</summary>
@@ -139,6 +144,8 @@ public sealed class VectorIndex
             foreach ((ElementId node, PropertyValue? value) in changes)
             {
                 Set(node, value);
+                _forgotten = _recent.Count == RecentMax ? _recent.Dequeue().Index : _forgotten;
+                _recent.Enqueue((notice.Last, node));
             }
 
             _index = notice.Last;
@@ -173,6 +180,38 @@ public sealed class VectorIndex
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, VectorIndexOptions.CandidatesMax);
         return Answer(vector, count, target => _graph.SearchAll(target, count, cancellation));
+    }
+
+    /// <summary>
+    /// Returns candidates for the nearest nodes in a state that may be ahead of the index or behind it, in the order of their ids. They
+    /// include every node whose vector differs between the two. Returns null if those are unknown or too many.
+    /// </summary>
+    internal ElementId[]? FindCandidates(
+        ReadOnlySpan<float> vector, int count, ulong state, ChangeNotice[] pending, CancellationToken cancellation)
+    {
+        lock (_gate)
+        {
+            SortedSet<ElementId> changed = [.. _recent.Where(change => change.Index > state).Select(static change => change.Node)];
+            foreach (ChangeNotice notice in pending.Where(notice => notice.Last > _index && notice.First <= state))
+            {
+                if (notice.IsMissed || changed.Count > VectorIndexOptions.CandidatesMax)
+                {
+                    return null;
+                }
+
+                changed.UnionWith(PropertyChanges.Of(notice.Command!, notice.Outcome!, _key).Keys);
+            }
+
+            // The outdated vector of a changed node may take the place of a result.
+            int wanted = count + changed.Count(_graph.Has);
+            if (state < _forgotten || wanted > VectorIndexOptions.CandidatesMax)
+            {
+                return null;
+            }
+
+            changed.UnionWith(Search(vector, wanted, wanted, cancellation).Nodes.Select(static near => near.Node));
+            return [.. changed];
+        }
     }
 
     private NearestAnswer Answer(ReadOnlySpan<float> vector, int count, Func<float[], List<NearNode>> search)

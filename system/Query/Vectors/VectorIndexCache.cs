@@ -20,7 +20,7 @@ internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes, long
     private readonly List<LiveVectorIndex> _indexes = [];
 
     /// <summary>The index for a target. If there is none yet, returns null and starts a build, unless one is running.</summary>
-    public VectorIndex? FindOrBuild(GraphStore store, VectorTarget target)
+    public LiveVectorIndex? FindOrBuild(GraphStore store, VectorTarget target)
     {
         LiveVectorIndex added;
         lock (_gate)
@@ -30,7 +30,7 @@ internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes, long
             {
                 _indexes.Remove(found);
                 _indexes.Add(found);
-                return found.Index;
+                return found.Index is null ? null : found;
             }
 
             if (_indexes.Exists(static index => index.IsBuilding))

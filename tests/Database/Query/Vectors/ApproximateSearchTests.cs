@@ -55,6 +55,54 @@ public sealed class ApproximateSearchTests
             await graph.StopAsync();
         }).Violation);
 
+    [Theory]
+    [InlineData("new", 1, 100)]
+    [InlineData("changed", 1, 100)]
+    [InlineData("deleted", 250, 100)]
+    [InlineData("missed", 1, 100)]
+    public void A_search_sees_its_state_whether_the_index_is_behind_or_ahead(string change, double after, double before) =>
+        Assert.Null(Worlds.Run(1, async (_, platform) =>
+        {
+            await using var storage = new TaskScope(platform.Tasks, "store");
+            LoggedGraph graph = await LoggedGraph.OpenAsync(platform, storage, new GraphPlan(new LsmOptions(), 1 << 20, []), None);
+            await graph.ApplyAsync(new GraphCommand([.. Enumerable.Range(1, 200).Select(NodeAt)]), None);
+            await using var feed = new ChangeFeed(platform, storage, graph.Applied, new ChangeFeedOptions());
+            await using var scope = new TaskScope(platform.Tasks, "queries");
+            var vectors = new VectorIndexCache(scope, feed);
+            VectorTarget target = Nearest("v").Nearest!;
+            vectors.FindOrBuild(graph.Store, target);
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), None);
+            using var earlier = new GraphView(graph.Store);
+            GraphCommand command = change switch
+            {
+                "changed" => new(new SetNodeProperty(ElementId.Of(1, 0), "v", PropertyValue.FromVector([299]))),
+                "deleted" => new([.. Enumerable.Range(50, 150).Select(static i => new DeleteNode(ElementId.Of(1, i)))]),
+                _ => new([.. Enumerable.Range(0, 150).Select(static i => NodeAt(301 + (i / 2)))]),
+            };
+            GraphOutcome outcome = await graph.ApplyAsync(command, None);
+            using var later = new GraphView(graph.Store);
+
+            // The search chooses its candidates before the task of the index can run.
+            (change == "missed" ? () => feed.Replaced(2) : (Action)(() => feed.Applied(2, command, outcome)))();
+            Assert.Equal(after, await SearchAsync(later));
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), None);
+            Assert.Equal(before, await SearchAsync(earlier));
+            await scope.StopAsync();
+            await graph.StopAsync();
+
+            async Task<double> SearchAsync(GraphView view)
+            {
+                ElementId[]? candidates = vectors.FindOrBuild(graph.Store, target)?.FindCandidates([300], 100, view.Index, None);
+                Assert.Equal(change == "missed", candidates is null);
+                GraphSearch exact = Nearest("v") with
+                {
+                    Start = new ElementFilter(ElementKind.Node) { Ids = candidates is null ? null : [.. candidates] },
+                    Nearest = target with { IsApproximate = false },
+                };
+                return (await new GraphQueries(scope, new QueryOptions()).Search(view, exact).CollectAsync(1, None))[0].Distance!.Value;
+            }
+        }).Violation);
+
     [Fact]
     public void A_change_during_the_build_reaches_the_index() => Assert.Null(Worlds.Run(1, async (_, platform) =>
     {
