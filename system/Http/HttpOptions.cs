@@ -25,8 +25,8 @@ public sealed record HttpOptions
     /// <summary>The timeout for one request; streams have none. Default 60 s.</summary>
     public TimeSpan RequestLimit { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>The interval between heartbeats on an idle change stream, which show that the connection is alive. Default 15 s.</summary>
-    public TimeSpan BeatInterval { get; init; } = TimeSpan.FromSeconds(15);
+    /// <summary>How often a change stream confirms that its node is current, and sends a heartbeat if it is idle. Default 5 s.</summary>
+    public TimeSpan BeatInterval { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a client may stall reading a response before it is disconnected. Default 30 s.</summary>
     public TimeSpan WriteLimit { get; init; } = TimeSpan.FromSeconds(30);

@@ -16,6 +16,7 @@ internal sealed class LocalGraph(
 {
     private const string AtLeast = "at-least";
     private const string Stale = "stale";
+    private const int SourcePolls = 10;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
 
@@ -69,6 +70,12 @@ internal sealed class LocalGraph(
         return graph() ?? throw NotRunning();
     }
 
+    /// <summary>Confirms for an open stream that the state still follows the cluster, unless the request accepts a stale one.</summary>
+    /// <exception cref="HttpProblemException">That cannot be shown.</exception>
+    public Task ConfirmAsync(HttpCall call) => call.Text(Stale) is "" or "true" ? Task.CompletedTask
+        : barrier is null ? WaitForSourceAsync(call.Cancellation)
+        : PassBarrierAsync(call.Cancellation);
+
     /// <summary>Whether the request chooses how current its answer must be.</summary>
     public static bool IsChosenBy(HttpCall call) => call.Text(AtLeast) is not null || call.Text(Stale) is not null;
 
@@ -111,6 +118,9 @@ internal sealed class LocalGraph(
 
     private static HttpProblemException NotRunning() => new(503, "not-running", "this node has not started or has stopped");
 
+    private static HttpProblemException NotCurrent(string reason) => new(
+        503, "not-current", $"this node may lack acknowledged writes: {reason}; ask another one, or pass {Stale}=true to read what it has");
+
     private static HttpProblemException NoState(LocalProgress now) => new(503, "no-state", now.Reason);
 
     private void RequireState()
@@ -141,11 +151,18 @@ internal sealed class LocalGraph(
             exception is RequestRefusedException || (exception is OperationCanceledException && deadline.Expired))
         {
             RequireState();
-            string reason = exception is RequestRefusedException ? exception.Message
-                : $"within {BarrierTimeout.TotalSeconds:0.###} s, it has not reached a leader and caught up with it";
-            throw new HttpProblemException(
-                503, "not-current",
-                $"this node may lack acknowledged writes: {reason}; ask another one, or pass {Stale}=true to read what it has");
+            throw NotCurrent(exception is RequestRefusedException ? exception.Message
+                : $"within {BarrierTimeout.TotalSeconds:0.###} s, it has not reached a leader and caught up with it");
+        }
+    }
+
+    /// <summary>Gives a read replica as long as a member to get over an election, or to switch to another source.</summary>
+    private async Task WaitForSourceAsync(CancellationToken cancellation)
+    {
+        for (int polls = 0; progress().IsCutOff; polls++)
+        {
+            await (polls < SourcePolls ? clock.DelayAsync(BarrierTimeout / SourcePolls, cancellation)
+                : throw NotCurrent("this read replica keeps up with no member that has a leader"));
         }
     }
 

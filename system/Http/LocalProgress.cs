@@ -1,4 +1,5 @@
 using SimGraph.Replication.Fanout.Following;
+using SimGraph.Replication.Fanout.Health;
 using SimGraph.Replication.Node;
 
 namespace SimGraph.Http;
@@ -10,6 +11,9 @@ namespace SimGraph.Http;
 /// <param name="IsRefused">Whether the cluster refuses this node, so that waiting for a state is pointless.</param>
 internal readonly record struct LocalProgress(ulong Applied, string Reason = "", bool KnowsLeader = false, bool IsRefused = false)
 {
+    /// <summary>Whether this is a read replica that new entries do not reach.</summary>
+    public bool IsCutOff { get; init; }
+
     public static LocalProgress Of(ReplicaStatus status) => status switch
     {
         { AppliedIndex: > 0 } => new(status.AppliedIndex),
@@ -20,7 +24,10 @@ internal readonly record struct LocalProgress(ulong Applied, string Reason = "",
 
     public static LocalProgress Of(ReadReplicaStatus status) => status switch
     {
-        { Applied.Index: > 0 } => new(status.Applied.Index),
+        { Applied.Index: > 0 } => new(status.Applied.Index)
+        {
+            IsCutOff = status.SourceLacksLeader || status.Health is ReplicaHealth.None or ReplicaHealth.Unhealthy,
+        },
         { Obstacle: { } obstacle } => new(0, $"this read replica has no copy of the state: {obstacle}"),
         _ => new(0, "this read replica has not received a copy of the state from a member yet"),
     };

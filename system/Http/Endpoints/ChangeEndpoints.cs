@@ -9,8 +9,8 @@ using SimGraph.Storage.Budgets;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>
-/// Streams the changes that this node applies from now on, until the client disconnects or the node stops. A slow client is notified of the
-/// range it missed, and an idle stream carries heartbeats.
+/// Streams the changes that this node applies from now on, until the client disconnects, or the node stops or falls behind its cluster. A
+/// slow client is notified of the range it missed, and an idle stream carries heartbeats.
 /// </summary>
 internal sealed class ChangeEndpoints(
     LocalGraph graph, ClusterHeader cluster, ChangeFeed changes, TimeProvider clock, TimeSpan beatInterval)
@@ -29,13 +29,22 @@ internal sealed class ChangeEndpoints(
             "http", async (notice, stopping) => await notices.PostAsync(Reserved(call, notice), stopping));
         ulong last = subscription.After;
         await call.Lines.AddAsync(writer => WriteHeartbeat(writer, last), call.Cancellation);
+        TimeSpan confirmedAt = clock.Elapsed();
         while (true)
         {
             await call.Lines.PauseAsync(call.Cancellation);
-            if (!await WaitForNoticeAsync(notices, call.Cancellation))
+            bool isIdle = !await WaitForNoticeAsync(notices, call.Cancellation);
+            if (isIdle || clock.Elapsed() - confirmedAt >= beatInterval)
             {
-                // A heartbeat says that nothing has changed, which a replica that refuses its source cannot know.
+                // Silence proves nothing on a node that is cut off, and neither do old changes on one that cannot keep up.
                 cluster.RequireNoConflict();
+                await graph.ConfirmAsync(call);
+                confirmedAt = clock.Elapsed();
+            }
+
+            // Changes that the node has applied meanwhile are on their way, and take the place of the heartbeat.
+            if (isIdle && changes.Last == last)
+            {
                 await call.Lines.AddAsync(writer => WriteHeartbeat(writer, last), call.Cancellation);
             }
 

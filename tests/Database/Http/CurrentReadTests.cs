@@ -47,6 +47,26 @@ public sealed class CurrentReadTests
         Assert.Equal(504, (await lab.AskAsync(3, "GET", $"{target}?at-least=1000")).Status);
     });
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("?at-least=1", true)]
+    [InlineData("?stale=true", false)]
+    public void A_stream_of_changes_ends_when_its_member_is_cut_off(string query, bool ends) => HttpLab.Run(3, async lab =>
+    {
+        var stream = new MemoryExchange("GET", $"/changes{query}");
+        Task following = lab.Services[2].ServeAsync(stream);
+        await lab.DelayAsync(TimeSpan.FromSeconds(16));
+        Assert.False(following.IsCompleted);
+        int lines = stream.Lines.Length;
+
+        lab.World.Network.CutAll(lab.Machines[2]);
+        await lab.DelayAsync(TimeSpan.FromSeconds(16));
+
+        Assert.Equal((ends, ends), (following.IsCompleted, stream.Lines[lines].Contains("not-current", StringComparison.Ordinal)));
+        await lab.Services[2].StopAsync();
+        await following;
+    });
+
     [Fact]
     public void The_next_page_is_as_current_as_the_first() => HttpLab.Run(1, async lab =>
     {

@@ -170,7 +170,7 @@ public sealed class HttpServiceTests
     {
         var follower = new MemoryExchange("GET", "/changes");
         Task following = lab.Services[0].ServeAsync(follower);
-        await lab.DelayAsync(TimeSpan.FromSeconds(20));
+        await lab.DelayAsync(TimeSpan.FromSeconds(7));
         Assert.Equal(2, follower.Lines.Length);
         TimeSpan begun = lab.Platforms[0].Clock.Elapsed();
         await lab.Services[0].StopAsync();

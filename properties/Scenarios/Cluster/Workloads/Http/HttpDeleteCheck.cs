@@ -11,6 +11,9 @@ namespace SimGraph.Properties.Cluster.Workloads.Http;
 internal sealed class HttpDeleteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
     private const int UnusedProperties = 8;
+
+    /// <summary>A round creates two vectors, and a search takes 100 candidates from its index.</summary>
+    private const int ExactRoundsMax = 50;
     private readonly List<string> _formerHubs = [];
     private Hub? _hub;
     private int _rounds;
@@ -81,7 +84,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         }
     }
 
-    /// <summary>An approximate search may miss nodes. Those that it finds must exist, with the right distance and order.</summary>
+    /// <summary>The nodes must exist, with the right distance and order. Only among many may an approximate search miss one.</summary>
     private async Task SearchAsync(Hub hub, bool isApproximate, CancellationToken stop)
     {
         string nearest = JsonSerializer.Serialize(
@@ -108,7 +111,8 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         }
 
         Require(
-            isApproximate || !hub.IsIntact || (found is [var first, ..] && first.GetProperty("node").ValueEquals(hub.Node)),
+            (isApproximate && _rounds > ExactRoundsMax) || !hub.IsIntact
+                || (found is [var first, ..] && first.GetProperty("node").ValueEquals(hub.Node)),
             "http.nearest-missed", $"{nearest} does not find node {hub.Node} first");
     }
 

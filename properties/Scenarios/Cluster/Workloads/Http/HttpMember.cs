@@ -15,7 +15,7 @@ namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>The HTTP service of one member, over all its processes.</summary>
 internal sealed class HttpMember(
-    ClusterUnderTest cluster, ClusterNode node, HttpPlan plan, HttpOptions http, string tokens, AuditOptions audit)
+    ClusterUnderTest cluster, ClusterNode node, CommittedGraph graph, HttpPlan plan, HttpOptions http, string tokens, AuditOptions audit)
 {
     public const int Port = 8080;
 
@@ -41,6 +41,8 @@ internal sealed class HttpMember(
     public bool HasAlwaysStopped => _processesWithoutStop == 0;
 
     public GuestHistory Guest { get; } = new(cluster);
+
+    private CommittedGraph Graph => graph;
 
     public MemberComponent CreateComponent(IPlatform platform)
     {
@@ -78,7 +80,7 @@ internal sealed class HttpMember(
                     .OpenAsync(platform);
             var parts = new HttpParts(node, Changes) { Audit = _log, Tokens = file is null ? null : () => file.Current };
             _service = new HttpService(NodePortGuard.Protect(platform, parts, file is null ? MemberKey.None : HttpTokens.Key), parts, http);
-            _front = new WireFront(member.Machine, platform, _service, member.Address, http);
+            _front = new WireFront(member.Machine, platform, _service, member.Address, http) { Committed = member.Graph };
             if (platform.Random.Get("task-leak").Next(8) == 1)
             {
                 _monitoring.Run("task-leak", token => HttpTaskLeak.RunAsync(member.Machine, platform, token));

@@ -47,7 +47,7 @@ internal sealed class HttpWorkload : Workload
         // The platform of the service presents the member key.
         ClientOptions own = Cluster.ClientOfServer with { OperationLimit = _plan.ClusterLimit, Credential = null };
         HttpOptions ofMembers = http with { Cluster = own };
-        _members = [.. Cluster.Nodes.Select(node => new HttpMember(Cluster, node, _plan, ofMembers, tokens, _auditOptions))];
+        _members = [.. Cluster.Nodes.Select(node => new HttpMember(Cluster, node, _graph, _plan, ofMembers, tokens, _auditOptions))];
         WorkloadPrograms programs = run.Programs;
         _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _members));
         _replica = !_plan.ReadReplica ? null : programs.Add(

@@ -30,6 +30,9 @@ internal sealed class WireExchange(
 
     public CancellationToken Aborted => _aborted.Token;
 
+    /// <summary>Checks the body of a stream, if the request asks a member for its changes.</summary>
+    public HeartbeatCheck? Heartbeats { get; init; }
+
     /// <summary>True when the response must not appear complete.</summary>
     public bool IsCut { get; private set; }
 
@@ -112,6 +115,7 @@ internal sealed class WireExchange(
     /// <summary>A response with a length is complete with its last byte, whatever the service still does afterwards.</summary>
     public async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
     {
+        (_isStreaming ? Heartbeats : null)?.Sends(bytes.Span);
         await SendAsync(bytes, cancellationToken);
         _bytesLeft -= bytes.Length;
         if (_bytesLeft == 0 && !_hasEnded)

@@ -20,6 +20,9 @@ internal sealed class WireFront(Machine machine, IPlatform platform, HttpService
     private static readonly TimeSpan LingerTimeout = TimeSpan.FromSeconds(30);
     private readonly TaskScope _scope = new(platform.Tasks, "front");
 
+    /// <summary>What the streams of a member must keep up with; null for a read replica, which may lag.</summary>
+    public CommittedGraph? Committed { get; init; }
+
     public async Task OpenAsync(CancellationToken cancellation)
     {
         IListener listener = await platform.Network.ListenAsync(address, cancellation);
@@ -77,7 +80,10 @@ internal sealed class WireFront(Machine machine, IPlatform platform, HttpService
 
             (string verb, string path) = (TextOf(method!.Value), TextOf(target!.Value));
             var exchange = new WireExchange(
-                platform.Probes, connection, messages, verb, path, TextOf(headers), new ServerSilence(machine, options, verb, path));
+                platform.Probes, connection, messages, verb, path, TextOf(headers), new ServerSilence(machine, options, verb, path))
+            {
+                Heartbeats = Committed is not null && path == "/changes" ? new HeartbeatCheck(machine, Committed) : null,
+            };
             using TokenSubscription closing = cancellation.Subscribe(static state => ((WireExchange)state!).HangUp(), exchange);
             ScopedTask watch = _scope.Run("receive", exchange.ReceiveAsync);
             await service.ServeAsync(exchange);
