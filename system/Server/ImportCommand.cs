@@ -4,7 +4,6 @@ using Microsoft.Extensions.Logging;
 using SimGraph.Http;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
-using SimGraph.Storage.Graph;
 using SimGraph.Transfer;
 using SimGraph.Transfer.Importing;
 
@@ -24,19 +23,23 @@ internal sealed class ImportCommand : Command
 
     private readonly Option<string?> _name = new("--name")
     {
-        Description = "Name of this import. The same files are imported once for each name.",
+        Description = "Name of this import. The same files are added once for each name.",
     };
 
-    private readonly Option<string?> _earlier = new("--earlier")
+    private readonly Option<string[]> _key = new("--key")
     {
-        Description = "What to do with the nodes and edges of an earlier import that this one corrects or repeats. By default such an "
-            + "import is refused. delete also removes the edges that were added to those nodes since.",
+        Description = "PROPERTY, or LABEL=PROPERTY for each label, that identifies the nodes. Rows then update and link the nodes of the "
+            + "graph. Without it, every row is added.",
     };
 
-    private readonly Option<ulong> _replace = new("--replace")
+    private readonly Option<bool> _createEnds = new("--create-ends")
     {
-        Description = "Like --earlier delete, and also deletes the import with this number if the files only resemble it. The refusal of "
-            + "such files gives the number.",
+        Description = "With --key: the end of an edge becomes a node if none has its key.",
+    };
+
+    private readonly Option<bool> _addEdges = new("--add-edges")
+    {
+        Description = "With --key: add an edge even if the graph has one with the same ends, type and properties.",
     };
 
     private readonly ClusterArguments _cluster = new("--to");
@@ -46,8 +49,9 @@ internal sealed class ImportCommand : Command
     {
         Arguments.Add(_files);
         Options.Add(_name);
-        Options.Add(_earlier.AcceptOnlyFromAmong("delete", "keep"));
-        Options.Add(_replace);
+        Options.Add(_key);
+        Options.Add(_createEnds);
+        Options.Add(_addEdges);
         _cluster.AddTo(this);
         SetAction(
             (parsed, cancellationToken) => JobProcess.RunAsync((logging, token) => RunAsync(parsed, logging, token), cancellationToken));
@@ -56,6 +60,9 @@ internal sealed class ImportCommand : Command
     private async Task RunAsync(ParseResult parsed, ILoggerFactory logging, CancellationToken cancellationToken)
     {
         ImportFile[] files = [.. parsed.GetValue(_files)!.Select(FileOf)];
+        ImportKeys? keys = ImportKeys.Parse(
+            parsed.GetValue(_key) is [_, ..] named ? string.Join(',', named) : null, parsed.GetValue(_createEnds),
+            parsed.GetValue(_addEdges));
         var options = new ClientOptions
         {
             Addresses = _cluster.Addresses(parsed),
@@ -71,18 +78,10 @@ internal sealed class ImportCommand : Command
             var importer = new GraphImporter(
                 [.. clients.Select(static client => new ClusterConnection(client))], new ImportReport(TimeProvider.System))
             {
-                Earlier = parsed.GetValue(_earlier) is { } word ? Enum.Parse<EarlierElements>(word, ignoreCase: true)
-                    : parsed.GetValue(_replace) == 0 ? null : EarlierElements.Delete,
-                Replaced = new ElementId(parsed.GetValue(_replace)),
+                Keys = keys,
             };
             ImportSummary summary = await importer.ImportAsync(files, parsed.GetValue(_name), cancellationToken);
-            Console.WriteLine(Describe(summary));
-            if (summary.Deleted is (var nodes, var edges) and not (0, 0))
-            {
-                Console.WriteLine(
-                    string.Create(CultureInfo.InvariantCulture, $"deleted {nodes} nodes and {edges} edges of an earlier import"));
-            }
-
+            Console.WriteLine(Describe(summary, hasKey: keys is not null));
             foreach (IgnoredCount part in summary.Ignored)
             {
                 Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"ignored in {part.File}: {part.What} ({part.Count})"));
@@ -133,16 +132,18 @@ internal sealed class ImportCommand : Command
             : stream;
     }
 
-    private static string Describe(ImportSummary summary)
+    private static string Describe(ImportSummary summary, bool hasKey)
     {
-        string what = string.Create(CultureInfo.InvariantCulture, $"{summary.Nodes} nodes and {summary.Edges} edges");
-        return summary switch
+        static string Count((long Nodes, long Edges) of) =>
+            string.Create(CultureInfo.InvariantCulture, $"{of.Nodes} nodes and {of.Edges} edges");
+        string all = Count((summary.Nodes, summary.Edges));
+        string continued = summary.Before > 0 ? "; an earlier attempt had begun this import" : string.Empty;
+        return (summary.WasDone, hasKey) switch
         {
-            { WasDone: true } => $"these files were imported before ({what}); to import them once more, give --name",
-            { Before: > 0 } => string.Create(
-                CultureInfo.InvariantCulture,
-                $"imported {what}; an earlier attempt had done {summary.Before} of {summary.Commands} commands"),
-            _ => $"imported {what}",
+            (true, false) => $"these files were imported before ({all}); to import them once more, give --name",
+            (false, false) => $"imported {all}, and added all of them: without --key, no row updates an existing node{continued}",
+            _ => $"imported {all}: added {Count(summary.Added)}, and matched {Count(summary.Matched)} of the graph"
+                + (summary.WasDone ? "; the edges were added before, and need a new --name to be added once more" : continued),
         };
     }
 }

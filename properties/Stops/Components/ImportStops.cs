@@ -68,7 +68,8 @@ internal sealed class ImportStops : DatabaseSubject
             IGraphConnection[] connections = [.. clients.Select(client => new RecordedConnection(new ClusterConnection(client), _writes))];
             try
             {
-                await new GraphImporter(connections, batchOperations: 1).ImportAsync([file], name: null, stopping);
+                ImportKeys? keys = ImportKeys.Parse(format == FileFormat.VertexList ? "id" : null);
+                await new GraphImporter(connections, batchOperations: 1) { Keys = keys }.ImportAsync([file], name: null, stopping);
             }
             finally
             {

@@ -7,7 +7,6 @@ using SimGraph.Http.Imports;
 using SimGraph.Http.Routing;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
-using SimGraph.Storage.Graph;
 using SimGraph.Transfer;
 using SimGraph.Transfer.Importing;
 
@@ -20,16 +19,19 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
 
     public IEnumerable<HttpRoute> Routes =>
     [
-        new("POST", "/import", ImportAsync) { Parameters = ["format", "label", "name", "earlier", "replace"], IsStream = true },
+        new("POST", "/import", ImportAsync)
+        {
+            Parameters = ["format", "label", "key", "create-ends", "add-edges", "name"],
+            IsStream = true,
+        },
         new("GET", "/imports", ListAsync),
     ];
 
     private async Task ImportAsync(HttpCall call)
     {
         FileFormat format = ExportEndpoints.FormatOf(call);
-        EarlierElements? earlier = call.Text("earlier") is null ? null
-            : call.Choice("earlier", ("delete", EarlierElements.Delete), ("keep", EarlierElements.Keep));
-        ElementId replaced = call.Id("replace");
+        bool Flag(string name) => call.Choice(name, ("false", false), ("true", true));
+        ImportKeys? keys = HttpCall.Checked(() => ImportKeys.Parse(call.Text("key"), Flag("create-ends"), Flag("add-edges")));
         var running = new RunningImport(call.Text("name"));
         var connection = new PooledConnection(clients, platform.Probes);
         int slot = TakeSlot(running);
@@ -43,8 +45,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
                 var importer = new GraphImporter([connection], running, options.ImportBatchSize)
                 {
                     IdBytesMax = options.ImportIdBytesMax,
-                    Earlier = earlier ?? (replaced == default ? null : EarlierElements.Delete),
-                    Replaced = replaced,
+                    Keys = keys,
                 };
                 summary = await importer.ImportAsync(files, call.Text("name"), call.Cancellation);
             }
@@ -83,21 +84,23 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
         {
             writer.WriteNumber("nodes", summary.Nodes);
             writer.WriteNumber("edges", summary.Edges);
+            WriteCounts(writer, "added", summary.Added);
+            WriteCounts(writer, "matched", summary.Matched);
             writer.WriteBoolean("repeated", summary.WasDone);
             writer.WriteNumber("index", summary.Index);
-            if (summary.Deleted is not (0, 0))
-            {
-                writer.WriteStartObject("deleted");
-                writer.WriteNumber("nodes", summary.Deleted.Nodes);
-                writer.WriteNumber("edges", summary.Deleted.Edges);
-                writer.WriteEndObject();
-            }
-
             if (summary.Ignored.Count > 0)
             {
                 WriteIgnored(writer, summary.Ignored);
             }
         }, HttpCall.IndexHeader(summary.Index));
+    }
+
+    private static void WriteCounts(Utf8JsonWriter writer, string name, (long Nodes, long Edges) counts)
+    {
+        writer.WriteStartObject(name);
+        writer.WriteNumber("nodes", counts.Nodes);
+        writer.WriteNumber("edges", counts.Edges);
+        writer.WriteEndObject();
     }
 
     private static void WriteIgnored(Utf8JsonWriter writer, IReadOnlyList<IgnoredCount> ignored)

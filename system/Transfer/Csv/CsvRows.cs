@@ -13,6 +13,9 @@ internal sealed class CsvRows : IDisposable
 
     private const int ColumnBytes = 256;
 
+    /// <summary>The lines in which a missing header must show. In a long text column, any name may occur by chance.</summary>
+    private const int ComparedLines = 1000;
+
     private readonly string _name;
     private readonly CsvLayout _layout;
     private readonly CsvReader _reader;
@@ -23,6 +26,7 @@ internal sealed class CsvRows : IDisposable
     /// <summary>Whether the current row is data that <see cref="Read"/> has yet to return.</summary>
     private bool _isPending;
     private int _columns;
+    private HeaderRow? _header;
 
     /// <param name="name">The name of the file.</param>
     /// <param name="text">The file, positioned at its start. The caller disposes it.</param>
@@ -46,6 +50,9 @@ internal sealed class CsvRows : IDisposable
 
     /// <summary>The number of comment lines read so far.</summary>
     public long Comments { get; private set; }
+
+    /// <summary>The number of rows so far that repeat the header, as in files that were joined.</summary>
+    public long Headers { get; private set; }
 
     /// <summary>Whether the comments above the table call the graph undirected.</summary>
     public bool IsUndirected { get; }
@@ -81,6 +88,7 @@ internal sealed class CsvRows : IDisposable
             _isPending = CsvHeader.IsEdgeList(cells, _layout.Separator);
             CsvHeader header = _isPending ? CsvHeader.OfEdgeList(Count) : CsvHeader.Of(_isPadded ? [.. cells.Select(Unpadded)] : cells);
             _columns = header.Columns.Length;
+            _header = _isPending ? null : new HeaderRow(cells, header);
             return header;
         }
         catch (FormatException exception)
@@ -89,7 +97,7 @@ internal sealed class CsvRows : IDisposable
         }
     }
 
-    /// <summary>Moves to the next row that is neither blank nor a comment.</summary>
+    /// <summary>Moves to the next row that is neither blank, nor a comment, nor the header once more.</summary>
     /// <exception cref="ImportException">The row is malformed.</exception>
     public bool Read()
     {
@@ -105,7 +113,7 @@ internal sealed class CsvRows : IDisposable
             {
                 Comments++;
             }
-            else if (!AreBlank(from: 0))
+            else if (!AreBlank(from: 0) && !IsHeader())
             {
                 return true;
             }
@@ -126,6 +134,29 @@ internal sealed class CsvRows : IDisposable
     /// <summary>A row that fits the header, such as <c>#fff,white</c>, is data unless there are other signs of a comment.</summary>
     private bool IsComment() => _columns > 0 && _reader.RawRecord is [(byte)'#', .. var rest]
         && (Count != _columns || (rest is [(byte)' ', ..] && (_layout.Comments > 0 || AreBlank(from: 1))));
+
+    private bool IsHeader()
+    {
+        try
+        {
+            if (_header?.IsRepeatedBy(this) is true)
+            {
+                Headers++;
+                return true;
+            }
+
+            if (Line <= _layout.Lines + ComparedLines && Count == _columns)
+            {
+                _header?.CheckAgainst(this);
+            }
+
+            return false;
+        }
+        catch (FormatException exception)
+        {
+            throw new ImportException(_name, Line, exception.Message, exception);
+        }
+    }
 
     private bool TryRead()
     {

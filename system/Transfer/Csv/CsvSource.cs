@@ -6,7 +6,7 @@ using SimGraph.Transfer.Importing;
 namespace SimGraph.Transfer.Csv;
 
 /// <summary>Reads a table of nodes or of edges, as its <see cref="CsvHeader"/> describes it.</summary>
-internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
+internal sealed partial class CsvSource(ImportFile file, ColumnKinds kinds) : ImportSource(file)
 {
     /// <summary>The columns that may hold directions, by position.</summary>
     private readonly Dictionary<int, DirectionColumn> _directions = [];
@@ -14,6 +14,10 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
 
     /// <summary>For each column without a type, what its cells have shown.</summary>
     private PlainColumn?[] _plain = [];
+    private bool _repeatsHeader;
+
+    /// <inheritdoc cref="ImportPlan.DiffersFromVersion3"/>
+    public bool DiffersFromVersion3 => _repeatsHeader || _plain.Any(static column => column?.HasNumbers != column?.ShowsNumbers);
 
     protected override IEnumerable<bool?> Survey()
     {
@@ -26,8 +30,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
             yield break;
         }
 
-        _plain = [.. header.Columns.Select(column => PlainColumn.Of(column, rows.Separator))];
-        File.Memory?.Lease.Reserve((long)PlainColumn.Bytes * _plain.Count(static column => column is not null));
+        _plain = kinds.Add(File, header, rows.Separator);
         for (int i = 0; i < header.Columns.Length && header.HasEdges; i++)
         {
             if (DirectionColumn.Of(header.Columns[i].Name) is { } column)
@@ -53,8 +56,6 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         {
             column.Check(File.Name);
         }
-
-        PlainColumn.Decide(File.Name, [.. _plain.OfType<PlainColumn>()]);
     }
 
     protected override IEnumerable<SourceNode?> ReadNodes() => ReadRows(wantsEdges: false, ReadNode);
@@ -90,6 +91,8 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         if (wantsEdges == header.HasEdges)
         {
             Ignore("comment lines", rows.Comments);
+            Ignore("rows that repeat the header", rows.Headers);
+            _repeatsHeader = rows.Headers > 0;
             foreach (string options in header.Columns.Select(static column => column.IgnoredOptions).OfType<string>())
             {
                 Ignore(options);

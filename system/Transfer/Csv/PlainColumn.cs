@@ -1,5 +1,5 @@
 // A column without a type holds numbers if all of its cells are numbers, so one property never mixes numbers and texts. A file in which a
-// number has two readings, such as 1,250, is refused.
+// number has two readings, such as 1,250, is refused. So is one in which different cells would become one number, as 3.1 and 3.10.
 
 using System.Globalization;
 using System.Text;
@@ -11,7 +11,10 @@ using SimGraph.Transfer.Importing;
 namespace SimGraph.Transfer.Csv;
 
 /// <summary>Finds out whether a column without a type holds numbers, and reads them.</summary>
-internal sealed partial class PlainColumn(CsvColumn column, char separator)
+/// <param name="column">The column.</param>
+/// <param name="separator">The separator of its file.</param>
+/// <param name="spell">Takes a number with its cell, and returns the first cell that had this value.</param>
+internal sealed partial class PlainColumn(CsvColumn column, char separator, Func<double, string, string> spell)
 {
     /// <summary>The memory of an instance.</summary>
     public const int Bytes = 512;
@@ -26,6 +29,12 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator)
     private readonly (string Cell, long Line)?[] _first = new (string, long)?[(int)Form.Text + 1];
     private long _numbers;
     private long _gaps;
+    private int _decimalsMin = int.MaxValue;
+
+    /// <summary>The cell with the most decimals among those that end with a zero.</summary>
+    private (string Cell, int Decimals) _padded = (string.Empty, 0);
+    private (string Cell, long Line, string Other)? _collision;
+    private string? _textsIn;
 
     private enum Form
     {
@@ -57,6 +66,14 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator)
     /// <summary>Whether the cells are numbers. Known after <see cref="Decide"/>.</summary>
     public bool HasNumbers { get; private set; }
 
+    public string Key => column.Key;
+
+    /// <summary>Whether a cell of this file is a text.</summary>
+    public bool ShowsTexts => FirstText is not null;
+
+    /// <summary>Whether the cells of this file alone would be numbers.</summary>
+    public bool ShowsNumbers => _numbers > 0 && !ShowsTexts;
+
     /// <summary>The weight of an edge list has a kind although it has no type.</summary>
     private bool HasFractions =>
         column.Kind == CellKind.Number || Has(Form.Exponent) || Has(Form.Infinite) || (Points ?? Commas) is not null;
@@ -70,24 +87,30 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator)
         _first[(int)Form.Text] ?? (HasFractions || Has(Form.Negative) ? null : _first[(int)Form.Plus]);
 
     /// <summary>Returns null for a column whose kind is known. Ids are texts, whatever they look like.</summary>
-    public static PlainColumn? Of(CsvColumn column, char separator) =>
+    public static PlainColumn? Of(CsvColumn column, char separator, Func<double, string, string> spell) =>
         column is { Role: CsvRole.Property, IsTyped: false } && column.Key.ToUpperInvariant() is not ("ID" or "~ID")
-            ? new PlainColumn(column, separator)
+            ? new PlainColumn(column, separator, spell)
             : null;
 
-    /// <summary>Decides on all columns of a file together, because one may show the decimal separator of the others.</summary>
+    /// <summary>Checks all columns of a file together, because one may show the decimal separator of the others.</summary>
     /// <exception cref="ImportException">A number has two readings.</exception>
-    public static void Decide(string file, PlainColumn[] columns)
+    public static void Check(string file, PlainColumn[] columns)
     {
-        PlainColumn[] numeric = Array.FindAll(columns, static one => one._numbers > 0 && one.FirstText is null);
+        PlainColumn[] numeric = Array.FindAll(columns, static one => one.HasNumbers);
         bool hasPoints = Array.Exists(numeric, static one => one.Has(Form.Point));
         bool hasCommas = Array.Exists(numeric, static one => one.Has(Form.Comma));
         foreach (PlainColumn one in numeric)
         {
             one.Check(file, hasPoints && !hasCommas, hasCommas && !hasPoints);
-            one.HasNumbers = true;
         }
     }
+
+    /// <summary>Decides the kind by what all files with the same label have shown.</summary>
+    /// <param name="hasNumbers">Whether one of them has numbers in this column.</param>
+    /// <param name="textsIn">The first of them that has texts in it.</param>
+    /// <param name="otherTextsIn">The first file with any label that has texts in it.</param>
+    public void Decide(bool hasNumbers, string? textsIn, string? otherTextsIn) =>
+        (HasNumbers, _textsIn) = (hasNumbers && textsIn is null, textsIn ?? otherTextsIn);
 
     public void Survey(string cell, long line)
     {
@@ -96,10 +119,16 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator)
             return;
         }
 
-        Form form = cell.Length > LengthMax ? Form.Text : FormOf(Normalized(cell));
+        string text = cell.Length > LengthMax ? cell : Normalized(cell);
+        Form form = cell.Length > LengthMax ? Form.Text : FormOf(text);
         _first[(int)form] ??= (cell[..Math.Min(cell.Length, LengthMax)], line);
         _gaps += form == Form.Gap ? 1 : 0;
         _numbers += form is Form.Gap or Form.Text or Form.Plus or Form.Infinite or Form.Accounting ? 0 : 1;
+        if (form is Form.Integer or Form.Point or Form.PointOrGroup && column.Kind != CellKind.Number
+            && !text.AsSpan().ContainsAny('e', 'E'))
+        {
+            SurveyDecimals(text, line);
+        }
     }
 
     /// <summary>Reads a cell of a column that has numbers; null if it stands for no value.</summary>
@@ -118,10 +147,16 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator)
         if (HasNumbers)
         {
             ignore($"marks for missing numbers in column '{column.Key}', such as '{_first[(int)Form.Gap]?.Cell}'", _gaps);
+            ignore($"trailing zeros in column '{column.Key}', as in '{_padded.Cell}'", _padded.Decimals > _decimalsMin ? 1 : 0);
+            ignore($"differences between the numbers of column '{column.Key}' and its texts in {_textsIn}", _textsIn is null ? 0 : 1);
         }
         else if (FirstText is { } text)
         {
             ignore($"number formats in column '{column.Key}', which holds texts because line {text.Line} has '{text.Cell}'", _numbers);
+        }
+        else
+        {
+            ignore($"number formats in column '{column.Key}', which holds texts as in {_textsIn}", _numbers);
         }
     }
 
@@ -155,6 +190,20 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator)
             : text[0] switch { '+' => Form.Plus, '-' => Form.Negative, _ => Form.Integer };
     }
 
+    private static ReadOnlySpan<char> DecimalsOf(string text) => text.IndexOf('.') is >= 0 and int point ? text.AsSpan(point + 1) : [];
+
+    private void SurveyDecimals(string text, long line)
+    {
+        ReadOnlySpan<char> decimals = DecimalsOf(text);
+        _decimalsMin = Math.Min(_decimalsMin, decimals.Length);
+        _padded = decimals is [.., '0'] && decimals.Length > _padded.Decimals ? (text, decimals.Length) : _padded;
+        if (!decimals.IsEmpty && spell(double.Parse(text, CultureInfo.InvariantCulture), text) is var other
+            && !decimals.SequenceEqual(DecimalsOf(other)))
+        {
+            _collision ??= (text, line, other);
+        }
+    }
+
     private bool Has(Form form) => _first[(int)form] is not null;
 
     private void Check(string file, bool othersHavePoints, bool othersHaveCommas)
@@ -178,6 +227,9 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator)
         Refuse(
             Has(Form.Point) || othersHavePoints || (separator != ';' && !othersHaveCommas) ? null : Points,
             $"may have a decimal point or a thousands separator: name the column {column.Key}:double, or remove the separators");
+        Refuse(
+            _collision is var (equal, at, _) ? (equal, at) : null,
+            $"would become the same number as '{_collision?.Other}': if they are equal, name the column {column.Key}:double");
     }
 
     /// <summary>Matches neither leading zeros nor codes such as 2310009E13.</summary>

@@ -1,3 +1,5 @@
+using System.IO.Hashing;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Xml;
 using SimGraph.Storage.Graph;
@@ -105,9 +107,11 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
     }
 
     private static long HashWithoutDirection(GraphEdge edge) => edge.Properties.Aggregate(
-        NodeSample.Combine(
-            (long)Math.Min(edge.From.Value, edge.To.Value), (long)Math.Max(edge.From.Value, edge.To.Value), NodeSample.HashOf(edge.Type)),
-        static (hash, property) => NodeSample.Combine(hash, NodeSample.HashOf(property.Key), NodeSample.HashOf(property.Value)));
+        Hash(edge.Type, (long)Math.Min(edge.From.Value, edge.To.Value), (long)Math.Max(edge.From.Value, edge.To.Value)),
+        static (hash, one) => Hash(one.Key, hash, (long)one.Value.Kind, one.Value.Bits, (long)XxHash3.HashToUInt64(one.Value.Payload)));
+
+    private static long Hash(string name, params ReadOnlySpan<long> numbers) =>
+        (long)XxHash3.HashToUInt64(MemoryMarshal.AsBytes(numbers), (long)XxHash3.HashToUInt64(MemoryMarshal.AsBytes(name.AsSpan())));
 
     private static CellKind KindOf(PropertyValue value) => value.Kind switch
     {

@@ -1,5 +1,6 @@
-// Imports files into a cluster exactly once. An import has a name, by default a hash of its files, and the graph records what has been
-// applied under that name (ImportRecord, ImportLane). A restarted import reads its files again and skips the recorded batches.
+// Imports files into a cluster. Without a key, every row is added exactly once: the import has a name, by default a hash of its files, and
+// the graph records what has been applied under that name (ImportRecord, ImportLane). A restarted import reads its files again and skips
+// the recorded batches. With a key, every row is matched with the graph (KeyedWriter), so a restarted import simply writes all rows again.
 //
 // Concurrency model: the caller's task, plus one request in flight per lane. Memory: an id and a few numbers per node, and one batch per
 // lane.
@@ -29,38 +30,64 @@ internal sealed class GraphImporter(
     /// <summary>Memory for the ids of all nodes. Files that need more are refused.</summary>
     public long IdBytesMax { get; init; } = long.MaxValue;
 
-    /// <summary>What to do with elements of an earlier import that this one would duplicate; null refuses the import.</summary>
-    public EarlierElements? Earlier { get; init; }
-
-    /// <summary>The record of an import that <see cref="EarlierElements.Delete"/> may delete although the files only resemble it.</summary>
-    public ElementId Replaced { get; init; }
+    /// <summary>Identifies the nodes of the files in the graph; null adds all of them.</summary>
+    public ImportKeys? Keys { get; init; }
 
     /// <summary>Imports the files, or the part that is still missing.</summary>
     /// <param name="files">The files, in import order.</param>
     /// <param name="name">A different name imports the same files again; null for the default.</param>
     /// <param name="cancellationToken">Cancels the import.</param>
     /// <exception cref="ImportException">A file is invalid and nothing was applied, or the cluster refused a line.</exception>
-    /// <exception cref="RequestRefusedException">The import would duplicate elements of an earlier one.</exception>
+    /// <exception cref="RequestRefusedException">The import would leave a part out, or cannot say which nodes it means.</exception>
     public async Task<ImportSummary> ImportAsync(
         IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
     {
-        ImportSource[] sources = [.. files.Select(ImportSource.Of)];
-        ImportPlan plan = await ImportPlan.ReadAsync(sources, IdBytesMax, progress, cancellationToken);
+        ImportPlan plan = await ImportPlan.ReadAsync(files, Keys, IdBytesMax, progress, cancellationToken);
         await IndexBuild.CheckValuesAsync(connections[0], plan, cancellationToken);
-        string hash = await HashAsync(files, name, cancellationToken);
-        EarlierImports earlier = new(connections[0], plan, name, Earlier, Replaced);
-        ImportRecord record = await earlier.OpenAsync(hash, cancellationToken);
+        ImportRecord? record = Keys is { AddsEdges: false } ? null
+            : await EarlierImport.OpenAsync(connections[0], plan, await HashAsync(files, name, cancellationToken), cancellationToken);
         foreach (IndexDefinition index in plan.Indexes)
         {
             await IndexBuild.RunAsync(connections[0], index, cancellationToken);
         }
 
-        if (record.IsDone)
+        var nodes = new ElementId[plan.Nodes + plan.OtherEnds.Count];
+        ImportSummary summary = new(plan.Nodes, plan.Edges, plan.Ignored);
+        summary = Keys is null ? summary : await MatchAsync(summary, Keys, plan, nodes, cancellationToken);
+        return record is null ? summary : await AddAsync(summary, record, plan, nodes, cancellationToken);
+    }
+
+    /// <summary>Writes the nodes by their keys, and the edges that the graph lacks, unless all of them are to be added.</summary>
+    private async Task<ImportSummary> MatchAsync(
+        ImportSummary summary, ImportKeys keys, ImportPlan plan, ElementId[] nodes, CancellationToken cancellationToken)
+    {
+        GraphLookup graph = new(connections);
+        KeyedWriter writer = new(connections[0], graph, keys, nodes, batchOperations, () => Report(plan));
+
+        // An end that no row can provide is looked up first, so that a wrong one leaves the graph unchanged.
+        HashSet<string> provided = [.. plan.NodeKeys.Select(static key => key.Text)];
+        await graph.FindEndsAsync(plan, keys, nodes, key => !keys.CreatesEnds && !provided.Contains(key.Text), cancellationToken);
+        await WriteNodesAsync(plan, writer, cancellationToken);
+        foreach ((ImportFile file, string id, long line) in keys.CreatesEnds ? plan.OtherEnds : [])
         {
-            return await CompleteAsync(before: 0, commands: 0, created: null);
+            await writer.AddEndAsync(file, id, line, cancellationToken);
         }
 
-        var nodes = new ElementId[plan.Nodes];
+        await writer.FinishAsync(cancellationToken);
+        await graph.FindEndsAsync(plan, keys, nodes, static _ => true, cancellationToken);
+        await (keys.AddsEdges ? Task.CompletedTask : WriteEdgesAsync(plan, nodes, writer, cancellationToken));
+        return summary with { Added = writer.Added, Matched = writer.Matched, Index = await writer.CompleteAsync(cancellationToken) };
+    }
+
+    /// <summary>Adds the elements that were not matched with the graph, unless the record shows that they are there.</summary>
+    private async Task<ImportSummary> AddAsync(
+        ImportSummary summary, ImportRecord record, ImportPlan plan, ElementId[] nodes, CancellationToken cancellationToken)
+    {
+        if (record.IsDone)
+        {
+            return summary with { WasDone = true, Index = await record.CompleteAsync(elements: null, cancellationToken) };
+        }
+
         var lanes = new ImportLane[RecordFormat.Lanes];
         for (int i = 0; i < lanes.Length; i++)
         {
@@ -69,30 +96,23 @@ internal sealed class GraphImporter(
         }
 
         long before = lanes.Sum(static lane => (long)lane.Applied);
-        long batches;
         try
         {
-            batches = await WriteAsync(sources, plan, nodes, lanes, cancellationToken);
+            await WriteAsync(plan, nodes, lanes, cancellationToken);
         }
         catch (RequestRefusedException)
         {
             // Another client may have completed the same import and removed the markers that this one needs.
-            if (await record.ReloadAsync(cancellationToken) is not { IsDone: true, IsUsable: true })
+            if (await record.ReloadAsync(cancellationToken) is not { IsDone: true } done || !done.IsUsableFor(plan))
             {
                 throw;
             }
 
-            return await CompleteAsync(before: 0, commands: 0, created: null);
+            return await AddAsync(summary, done, plan, nodes, cancellationToken);
         }
 
-        return await CompleteAsync(before, batches, new ImportedElements(connections[0], lanes.SelectMany(static lane => lane.Batches)));
-
-        async Task<ImportSummary> CompleteAsync(long before, long commands, ImportedElements? created) => new(
-            plan.Nodes, plan.Edges, before, commands, WasDone: created is null, await record.CompleteAsync(created, cancellationToken),
-            plan.Ignored)
-        {
-            Deleted = earlier.Deleted,
-        };
+        ulong index = await record.CompleteAsync(new ImportedElements(lanes.SelectMany(static lane => lane.Batches)), cancellationToken);
+        return summary with { Added = (Keys is null ? plan.Nodes : summary.Added.Nodes, plan.Edges), Before = before, Index = index };
     }
 
     /// <summary>Computes the hash for the record. It depends on the content of the files, not on their location.</summary>
@@ -100,7 +120,7 @@ internal sealed class GraphImporter(
     {
         byte[] block = new byte[HashBlockBytes];
         XxHash128 hash = new();
-        hash.Append(Encoding.UTF8.GetBytes($"{Version} {batchOperations} {name}"));
+        hash.Append(Encoding.UTF8.GetBytes($"{Version} {batchOperations} {name}{(Keys is null ? "" : $"\0{Keys.Text}")}"));
         foreach (ImportFile file in files)
         {
             await file.RewindAsync(cancellationToken);
@@ -119,25 +139,13 @@ internal sealed class GraphImporter(
         return Convert.ToHexStringLower(hash.GetCurrentHash());
     }
 
-    private async Task<long> WriteAsync(
-        ImportSource[] sources, ImportPlan plan, ElementId[] nodes, ImportLane[] lanes, CancellationToken cancellationToken)
+    private async Task WriteAsync(ImportPlan plan, ElementId[] nodes, ImportLane[] lanes, CancellationToken cancellationToken)
     {
         ImportWriter writer = new(lanes, batchOperations, () => Report(plan));
         try
         {
-            foreach (ImportSource source in sources)
-            {
-                await WriteNodesAsync(source, plan, writer, cancellationToken);
-            }
-
-            await writer.FinishAsync(cancellationToken);
-            foreach (ImportSource source in sources)
-            {
-                await WriteEdgesAsync(source, plan, nodes, writer, cancellationToken);
-            }
-
-            await writer.FinishAsync(cancellationToken);
-            return writer.Batches;
+            await (Keys is null ? WriteNodesAsync(plan, writer, cancellationToken) : Task.CompletedTask);
+            await WriteEdgesAsync(plan, nodes, writer, cancellationToken);
         }
         catch
         {
@@ -147,40 +155,49 @@ internal sealed class GraphImporter(
         }
     }
 
-    private async Task WriteNodesAsync(ImportSource source, ImportPlan plan, ImportWriter writer, CancellationToken cancellationToken)
+    private async Task WriteNodesAsync(ImportPlan plan, IElementWriter writer, CancellationToken cancellationToken)
     {
-        ValueTask WriteNodeAsync(SourceNode node)
+        foreach (ImportSource source in plan.Sources)
         {
-            if (_nodes == plan.Nodes || (node.Id is { } id && plan.NumberOf(source.File, id, node.Line) != _nodes))
+            ValueTask WriteNodeAsync(SourceNode node)
             {
-                throw new ImportException(source.File.Name, node.Line, "the file was changed while it was imported");
+                if (_nodes == plan.Nodes || (node.Id is { } id && plan.NumberOf(source.File, id, node.Line) != _nodes))
+                {
+                    throw new ImportException(source.File.Name, node.Line, "the file was changed while it was imported");
+                }
+
+                _nodes++;
+                return writer.AddAsync(source.File, node, cancellationToken);
             }
 
-            _nodes++;
-            return writer.AddAsync(source.File, node, cancellationToken);
+            // Edge endpoints are numbered in the order of their first occurrence.
+            await (plan.EdgeLists.Contains(source)
+                ? source.ReadEndsAsync(
+                    end => plan.NumberOf(source.File, end.Id!, end.Line) < _nodes ? default : WriteNodeAsync(end), cancellationToken)
+                : source.ReadNodesAsync(WriteNodeAsync, cancellationToken));
+            await writer.EndBatchAsync(cancellationToken);
         }
 
-        // Edge endpoints are numbered in the order of their first occurrence.
-        await (plan.EdgeLists.Contains(source)
-            ? source.ReadEndsAsync(
-                end => plan.NumberOf(source.File, end.Id!, end.Line) < _nodes ? default : WriteNodeAsync(end), cancellationToken)
-            : source.ReadNodesAsync(WriteNodeAsync, cancellationToken));
-        await writer.EndBatchAsync(cancellationToken);
+        await writer.FinishAsync(cancellationToken);
     }
 
-    private async Task WriteEdgesAsync(
-        ImportSource source, ImportPlan plan, ElementId[] nodes, ImportWriter writer, CancellationToken cancellationToken)
+    private async Task WriteEdgesAsync(ImportPlan plan, ElementId[] nodes, IElementWriter writer, CancellationToken cancellationToken)
     {
-        ValueTask WriteEdgeAsync(SourceEdge edge)
+        foreach (ImportSource source in plan.Sources)
         {
-            _edges++;
-            ElementId from = nodes[plan.NumberOf(source.File, edge.From, edge.Line)];
-            ElementId to = nodes[plan.NumberOf(source.File, edge.To, edge.Line)];
-            return writer.AddAsync(source.File, edge, from, to, cancellationToken);
+            ValueTask WriteEdgeAsync(SourceEdge edge)
+            {
+                _edges++;
+                ElementId from = nodes[plan.NumberOf(source.File, edge.From, edge.Line)];
+                ElementId to = nodes[plan.NumberOf(source.File, edge.To, edge.Line)];
+                return writer.AddAsync(source.File, edge, from, to, cancellationToken);
+            }
+
+            await source.ReadEdgesAsync(WriteEdgeAsync, cancellationToken);
+            await writer.EndBatchAsync(cancellationToken);
         }
 
-        await source.ReadEdgesAsync(WriteEdgeAsync, cancellationToken);
-        await writer.EndBatchAsync(cancellationToken);
+        await writer.FinishAsync(cancellationToken);
     }
 
     private static async Task EndAsync(ImportLane[] lanes)

@@ -48,17 +48,6 @@ internal sealed class ImportBatch(ImportFile file, int firstNode)
     }
 
     /// <summary>Creates the exception that names the line that the cluster refused.</summary>
-    public ImportException Refused(GraphOutcome outcome)
-    {
-        string reason = outcome.Error switch
-        {
-            GraphError.TooLarge => "it exceeds a limit of the graph, or a value is too long for an index (4 KiB): drop that index",
-            GraphError.NoSuchNode => "a node that this import had created was deleted",
-            _ => $"{outcome.Error}",
-        };
-        return new ImportException(
-            file.Name, _lines[Math.Clamp(outcome.FailedOperation - OperationsBefore, 0, Count - 1)],
-            $"the cluster refused it: {reason}. What was imported before stays. Repeat the import to continue it, or import a corrected "
-                + "file with --earlier delete (over HTTP: earlier=delete)");
-    }
+    public ImportException Refused(GraphOutcome outcome) =>
+        ImportException.Refused(file, _lines[Math.Clamp(outcome.FailedOperation - OperationsBefore, 0, Count - 1)], outcome.Error);
 }

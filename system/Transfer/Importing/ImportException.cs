@@ -1,3 +1,5 @@
+using SimGraph.Storage.Graph;
+
 namespace SimGraph.Transfer.Importing;
 
 /// <summary>A file cannot be imported.</summary>
@@ -9,6 +11,21 @@ internal sealed class ImportException(string file, long line, string reason, Exc
     : Exception($"{file}, line {line}: {Shortened(reason)}", inner)
 {
     private const int ReasonLengthMax = 600;
+
+    /// <summary>Creates the exception for a line that the cluster has refused.</summary>
+    public static ImportException Refused(ImportFile file, long line, GraphError error) => Refused(file, line, error switch
+    {
+        GraphError.TooLarge => "it exceeds a limit of the graph, or a value is too long for an index (4 KiB)",
+        GraphError.NoSuchNode => "one of its nodes was deleted while the import ran",
+        GraphError.NoSuchIndex => "the index on the key was dropped while the import ran",
+        _ => $"{error}",
+    });
+
+    /// <inheritdoc cref="Refused(ImportFile, long, GraphError)"/>
+    public static ImportException Refused(ImportFile file, long line, string reason) => new(
+        file.Name, line,
+        $"{reason}. What was imported before stays. Repeat the import to continue it; a corrected file needs --key (over HTTP: key), "
+            + "or all its rows are added again");
 
     /// <summary>
     /// Drops the middle of a long reason, which may quote a cell of several megabytes. The cause is at the start or the end.

@@ -2,6 +2,7 @@
 // id: nodes are numbered in file order, and the second pass assigns the same numbers.
 
 using SimGraph.Storage.Graph;
+using SimGraph.Transfer.Csv;
 
 namespace SimGraph.Transfer.Importing;
 
@@ -16,23 +17,37 @@ internal sealed class ImportPlan
     private readonly Dictionary<string, int> _numbers = [];
     private readonly List<IndexDefinition> _indexes = [];
     private readonly SortedDictionary<IndexDefinition, (ImportFile File, long Line)> _longValues = [];
-    private readonly IReadOnlyList<ImportSource> _sources;
+    private readonly HashSet<NodeKey> _nodeKeys = [];
+    private readonly List<(ImportFile File, string Id, long Line)> _otherEnds = [];
+    private readonly ImportKeys? _keys;
     private readonly IProgress<ImportProgress>? _progress;
     private long _idBytesLeft;
 
-    private ImportPlan(IReadOnlyList<ImportSource> sources, long idBytesMax, IProgress<ImportProgress>? progress)
+    private ImportPlan(IReadOnlyList<ImportSource> sources, ImportKeys? keys, long idBytesMax, IProgress<ImportProgress>? progress)
     {
-        _sources = sources;
+        Sources = sources;
+        _keys = keys;
+        _indexes.AddRange(keys?.Indexes ?? []);
         _idBytesLeft = idBytesMax;
         _progress = progress;
     }
 
+    public IReadOnlyList<ImportSource> Sources { get; }
+
+    /// <summary>The indexes that the files define, and those of the keys.</summary>
     public IReadOnlyList<IndexDefinition> Indexes => _indexes;
 
     /// <summary>For each key, the first value that an index would refuse.</summary>
     public IReadOnlyDictionary<IndexDefinition, (ImportFile File, long Line)> LongValues => _longValues;
 
-    public NodeSample Sample { get; } = new();
+    /// <summary>The keys of the nodes in the files.</summary>
+    public IReadOnlySet<NodeKey> NodeKeys => _nodeKeys;
+
+    /// <summary>The ends of edges that are no id in the files, and so name a node by its key. Their numbers follow the nodes.</summary>
+    public IReadOnlyList<(ImportFile File, string Id, long Line)> OtherEnds => _otherEnds;
+
+    /// <summary>Whether a release with records of version 3 reads a file differently, and so has other batches.</summary>
+    public bool DiffersFromVersion3 => Sources.Any(static source => source is CsvSource { DiffersFromVersion3: true });
 
     /// <summary>The number of nodes in all files.</summary>
     public int Nodes { get; private set; }
@@ -40,7 +55,7 @@ internal sealed class ImportPlan
     /// <summary>The number of edges in all files.</summary>
     public long Edges { get; private set; }
 
-    /// <summary>The files whose edges define the nodes, because no file lists any.</summary>
+    /// <summary>The files whose edges define the nodes, because no file lists any and there is no key.</summary>
     public IReadOnlyList<ImportSource> EdgeLists { get; private set; } = [];
 
     /// <summary>The parts of the files that are not imported.</summary>
@@ -49,18 +64,26 @@ internal sealed class ImportPlan
     /// <summary>Reads and checks all files.</summary>
     /// <exception cref="ImportException">A file is invalid; the message gives the reason and the line.</exception>
     public static async Task<ImportPlan> ReadAsync(
-        IReadOnlyList<ImportSource> sources, long idBytesMax, IProgress<ImportProgress>? progress, CancellationToken cancellation)
+        IReadOnlyList<ImportFile> files, ImportKeys? keys, long idBytesMax, IProgress<ImportProgress>? progress,
+        CancellationToken cancellation)
     {
-        ImportPlan plan = new(sources, idBytesMax, progress);
+        ColumnKinds kinds = new();
+        ImportSource[] sources = [.. files.Select(file => ImportSource.Of(file, kinds))];
+        ImportPlan plan = new(sources, keys, idBytesMax, progress);
         foreach (ImportSource source in sources)
         {
             await source.CheckSignatureAsync(cancellation);
             await source.SurveyAsync(cancellation);
+        }
+
+        kinds.Decide();
+        foreach (ImportSource source in sources)
+        {
             plan._indexes.AddRange(await source.ReadIndexesAsync(cancellation));
             await source.ReadNodesAsync(node => plan.AddAsync(source.File, node), cancellation);
         }
 
-        plan.EdgeLists = plan.Nodes == 0 ? [.. sources.Where(static source => source.ImpliesNodes)] : [];
+        plan.EdgeLists = plan.Nodes == 0 && keys is null ? [.. sources.Where(static source => source.ImpliesNodes)] : [];
         foreach (ImportSource source in plan.EdgeLists)
         {
             await source.ReadEndsAsync(end => plan._numbers.ContainsKey(end.Id!) ? default : plan.AddAsync(source.File, end), cancellation);
@@ -75,29 +98,14 @@ internal sealed class ImportPlan
         return plan;
     }
 
-    /// <summary>Reads the nodes again. One that only edges define is visited once for each of them.</summary>
-    public async Task VisitNodesAsync(Action<ImportFile, SourceNode> visit, CancellationToken cancellation)
-    {
-        foreach (ImportSource source in _sources)
-        {
-            ValueTask VisitAsync(SourceNode node)
-            {
-                visit(source.File, node);
-                return default;
-            }
-
-            await (EdgeLists.Contains(source)
-                ? source.ReadEndsAsync(VisitAsync, cancellation)
-                : source.ReadNodesAsync(VisitAsync, cancellation));
-        }
-    }
-
     /// <summary>Returns the number of the node with an id.</summary>
     /// <exception cref="ImportException">No node has this id.</exception>
     public int NumberOf(ImportFile file, string id, long line) => _numbers.TryGetValue(id, out int number)
         ? number
         : throw new ImportException(
-            file.Name, line, $"there is no node {Shown(id)}: an edge can only refer to nodes in the files of the same import");
+            file.Name, line,
+            $"there is no node {Shown(id)} in the files of this import: to refer to a node of the graph, name the property that "
+                + "identifies it with --key (over HTTP: key)");
 
     /// <summary>Formats an id for messages, prefixed by its id space.</summary>
     public static string Shown(string id) => $"'{id.Replace(SourceIds.Separator, '/')}'";
@@ -109,16 +117,14 @@ internal sealed class ImportPlan
             throw new ImportException(file.Name, node.Line, $"node {Shown(id)} is duplicated");
         }
 
-        Sample.Add(node);
-        NoteLongValues(ElementKind.Node, node.Properties, file, node.Line);
-        int bytes = NodeBytes + (sizeof(char) * (node.Id?.Length ?? 0));
-        file.Memory?.Lease.Reserve(bytes);
-        _idBytesLeft -= bytes;
-        if (_idBytesLeft < 0)
+        if (_keys?.KeyOf(file, node) is { } key)
         {
-            throw new ImportException(file.Name, node.Line, "the ids of this many nodes need too much memory: use simgraph-server import");
+            Reserve(file, node.Line, _nodeKeys.Add(key) ? key.Text : throw new ImportException(
+                file.Name, node.Line, $"an earlier row also has {key}: merge the rows, or name a key that identifies them"));
         }
 
+        NoteLongValues(ElementKind.Node, node.Properties, file, node.Line);
+        Reserve(file, node.Line, node.Id);
         Nodes = checked(Nodes + 1);
         Report();
         return default;
@@ -126,12 +132,32 @@ internal sealed class ImportPlan
 
     private ValueTask AddAsync(ImportFile file, SourceEdge edge)
     {
-        NumberOf(file, edge.From, edge.Line);
-        NumberOf(file, edge.To, edge.Line);
+        foreach (string end in (ReadOnlySpan<string>)[edge.From, edge.To])
+        {
+            if (_keys is not null && _numbers.TryAdd(end, Nodes + _otherEnds.Count))
+            {
+                Reserve(file, edge.Line, end);
+                _otherEnds.Add((file, end, edge.Line));
+            }
+
+            NumberOf(file, end, edge.Line);
+        }
+
         NoteLongValues(ElementKind.Edge, edge.Properties, file, edge.Line);
         Edges++;
         Report();
         return default;
+    }
+
+    private void Reserve(ImportFile file, long line, string? id)
+    {
+        int bytes = NodeBytes + (sizeof(char) * (id?.Length ?? 0));
+        file.Memory?.Lease.Reserve(bytes);
+        _idBytesLeft -= bytes;
+        if (_idBytesLeft < 0)
+        {
+            throw new ImportException(file.Name, line, "the ids of this many nodes need too much memory: use simgraph-server import");
+        }
     }
 
     private void NoteLongValues(ElementKind kind, PropertyMap properties, ImportFile file, long line)

@@ -27,10 +27,10 @@ internal abstract class ImportSource(ImportFile file)
     /// <summary>Whether its edge endpoints become nodes if no file lists any. Known after the nodes have been read.</summary>
     public bool ImpliesNodes { get; protected set; }
 
-    public static ImportSource Of(ImportFile file) => file.Format switch
+    public static ImportSource Of(ImportFile file, ColumnKinds kinds) => file.Format switch
     {
         FileFormat.JsonLines => new JsonLinesSource(file),
-        FileFormat.Csv => new CsvSource(file),
+        FileFormat.Csv => new CsvSource(file, kinds),
         FileFormat.GraphMl => new GraphMlSource(file),
         FileFormat.VertexList => new VertexListSource(file),
         _ => new EdgeListSource(file),

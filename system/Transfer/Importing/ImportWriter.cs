@@ -6,21 +6,19 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>Writes nodes and edges in batches. Not thread-safe.</summary>
+/// <summary>Creates every node and edge, exactly once. Not thread-safe.</summary>
 /// <param name="lanes">The lanes that apply the batches.</param>
 /// <param name="operationsMax">The maximum number of operations per batch.</param>
 /// <param name="applied">Called after each batch.</param>
-internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action applied)
+internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action applied) : IElementWriter
 {
-    private const int BytesMax = 256 * 1024;
+    /// <summary>A batch has at most this size, unless it is a single element.</summary>
+    public const int BytesMax = 256 * 1024;
 
     private ImportBatch? _batch;
     private long _batches;
     private int _nodes;
 
-    public long Batches => _batches;
-
-    /// <summary>Creates the next node.</summary>
     public async ValueTask AddAsync(ImportFile file, SourceNode node, CancellationToken cancellationToken)
     {
         bool isLarge = node.Properties.EncodedBytes > BytesMax;
@@ -35,7 +33,6 @@ internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action
         }
     }
 
-    /// <summary>Creates an edge between two nodes that exist.</summary>
     public async ValueTask AddAsync(
         ImportFile file, SourceEdge edge, ElementId from, ElementId to, CancellationToken cancellationToken)
     {
@@ -50,7 +47,6 @@ internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action
         }
     }
 
-    /// <summary>Ends the current batch; the next element starts a new one.</summary>
     public async ValueTask EndBatchAsync(CancellationToken cancellationToken)
     {
         if (_batch is { } batch)
@@ -61,7 +57,6 @@ internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action
         }
     }
 
-    /// <summary>Ends the batch, and returns when everything is applied.</summary>
     public async Task FinishAsync(CancellationToken cancellationToken)
     {
         await EndBatchAsync(cancellationToken);

@@ -12,8 +12,7 @@ internal static class IndexBuild
     {
         foreach ((IndexDefinition index, (ImportFile file, long line)) in plan.LongValues)
         {
-            FindByProperty probe = new(index.Target, index.Key, PropertyCondition.Exactly(PropertyValue.From(true)), Limit: 1);
-            if (plan.Indexes.Contains(index) || await connection.ReadAsync(probe, cancellationToken) is ElementsAnswer)
+            if (plan.Indexes.Contains(index) || await IsCompleteAsync(connection, index, cancellationToken))
             {
                 throw new ImportException(
                     file.Name, line, $"the value of '{index.Key}' is too long for its index (4 KiB): shorten it, or drop the index");
@@ -25,6 +24,11 @@ internal static class IndexBuild
     /// <exception cref="RequestRefusedException">There are too many indexes, or a value is too long for one.</exception>
     public static async Task RunAsync(IGraphConnection connection, IndexDefinition index, CancellationToken cancellationToken)
     {
+        if (await IsCompleteAsync(connection, index, cancellationToken))
+        {
+            return;
+        }
+
         GraphOutcome outcome = await connection.WriteAsync(
             new GraphCommand(new DefineIndex(index.Target, index.Key)), cancellationToken);
 
@@ -49,6 +53,12 @@ internal static class IndexBuild
             throw new RequestRefusedException(
                 $"the index on '{index.Key}' was refused ({outcome.Error}): there are too many indexes, or a value is too long for one");
         }
+    }
+
+    private static async Task<bool> IsCompleteAsync(IGraphConnection connection, IndexDefinition index, CancellationToken cancellationToken)
+    {
+        FindByProperty probe = new(index.Target, index.Key, PropertyCondition.Exactly(PropertyValue.From(true)), Limit: 1);
+        return await connection.ReadAsync(probe, cancellationToken) is ElementsAnswer;
     }
 
     private static bool IsStep(GraphOutcome outcome) =>

@@ -13,9 +13,7 @@ internal static partial class RecordFormat
     public const string HashKey = "import";
     public const string DoneKey = "done";
     public const string VersionKey = "import-reader";
-    public const string NameKey = "import-name";
     public const string SelfKey = "import-node";
-    public const string SampleKey = "import-sample";
     public const string ElementsKey = "import-elements";
     public const string BatchesKey = "import-batches";
     public const string DiscardedKey = "import-discarded";
@@ -51,9 +49,9 @@ internal static partial class RecordFormat
 
     public static bool IsMarkerType(string type) => MarkerType().IsMatch(type);
 
-    /// <summary>Whether records can have a property with this key.</summary>
+    /// <summary>Whether records of any version can have a property with this key.</summary>
     public static bool HasKey(string key) =>
-        key is HashKey or DoneKey or VersionKey or NameKey or SelfKey or SampleKey or ElementsKey or BatchesKey or DiscardedKey
+        key is HashKey or DoneKey or VersionKey or SelfKey or ElementsKey or BatchesKey or DiscardedKey or "import-name" or "import-sample"
             or ['l', 'a', 'n', 'e', '-', >= '0' and <= '7'];
 
     /// <summary>The value of <see cref="SelfKey"/>, which tells a record from its copies.</summary>

@@ -65,6 +65,23 @@ public sealed class HttpTransferTests
         },
         static options => options with { ImportsMax = 1, ImportBatchSize = 1, DrainLimit = TimeSpan.FromMilliseconds(1) });
 
+    [Fact]
+    public void Concurrent_imports_with_a_key_add_each_element_once() => HttpLab.Run(3, async lab =>
+    {
+        const string Keyed = $"{Import}&key=item=id";
+        foreach (string[] bodies in (string[][])[["id\n1\n2\n", "id:int\n2\n1\n"], ["from,to\n1,2\n", "source,target\n1,2\n"]])
+        {
+            Task<MemoryExchange>[] both = [lab.AskAsync(1, "POST", Keyed, bodies[0]), lab.AskAsync(2, "POST", Keyed, bodies[1])];
+            Assert.Equal((200, 200), ((await both[0]).Status, (await both[1]).Status));
+        }
+
+        Assert.Contains("\"nodes\":2,\"edges\":1,", (await lab.AskAsync(3, "GET", "/export")).Lines[0], StringComparison.Ordinal);
+        Assert.StartsWith(
+            """{"nodes":2,"edges":0,"added":{"nodes":1,"edges":0},"matched":{"nodes":1,"edges":0},""",
+            (await lab.AskAsync(3, "POST", Keyed, "id\n2\n3\n")).Text, StringComparison.Ordinal);
+        Assert.Equal(400, (await lab.AskAsync(3, "POST", $"{Import}&create-ends=true", "1 2\n")).Status);
+    });
+
     [Theory]
     [InlineData("gzip")]
     [InlineData("deflate")]

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text;
-using System.Text.Json;
 using SimGraph.Tests.Storage.Graph;
 using SimGraph.Transfer.Csv;
 using SimGraph.Transfer.Importing;
@@ -38,6 +37,8 @@ public sealed class CsvDialectTests
     [InlineData("a,b\tc\n1,2\t3\n", "a,b=float64:1.2 c=int64:3")]
     [InlineData("sep=;\r\na,b;c\r\n1,2;3\r\n", "a,b=float64:1.2 c=int64:3")]
     [InlineData("a|b\n1|2\n", "a=int64:1 b=int64:2")]
+    [InlineData("land,2019,2020\nChile,1,2\n", "2019=int64:1 2020=int64:2 land=Chile")]
+    [InlineData("word:string,count\ncount,2\n", "count=int64:2 word=count")]
     [InlineData("full name\nAda Lovelace\n", "full name=Ada Lovelace")]
     [InlineData("id:ID(People){id-type:long},name\n7,Ada\n", "id=int64:7 name=Ada")]
     [InlineData("id:ID{label:Person, id-type:long},name\n7,Ada\n", ":Person id=int64:7 name=Ada")]
@@ -70,6 +71,7 @@ public sealed class CsvDialectTests
     [InlineData(",", "+5|\u22123|\uFF11\uFF12", "int64:5|int64:-3|int64:12")]
     [InlineData(";", "1,5|-0,25|1,250|7", "float64:1.5|float64:-0.25|float64:1.25|float64:7")]
     [InlineData(";", "1.5|1.250", "float64:1.5|float64:1.25")]
+    [InlineData(",", "0.0|-0.0|.5|0.5", "float64:0|float64:-0|float64:0.5|float64:0.5")]
     [InlineData(",", "12345|00123", "12345|00123")]
     [InlineData(",", "+4930123456|110", "+4930123456|110")]
     [InlineData(",", "9223372036854775808|1", "9223372036854775808|1")]
@@ -92,6 +94,47 @@ public sealed class CsvDialectTests
             "0.csv: 1 number formats in column 'b', which holds texts because line 3 has '8S'",
         ],
         (await ImportAsync("a,b,c:string\n1,2,3\nNA,8S,4\n")).Ignored);
+
+    [Fact]
+    public async Task Trailing_zeros_are_reported_unless_all_cells_have_as_many_decimals() => Assert.Equal(
+        ["0.csv: 1 trailing zeros in column 'a', as in '3.10'", "0.csv: 1 trailing zeros in column 'c', as in '1.0'"],
+        (await ImportAsync("a,b,c\n3.10,3.10,1.0\n3.9,3.90,1\n")).Ignored);
+
+    [Theory]
+    [InlineData("source,target")]
+    [InlineData("\uFEFFSource,\"Target\"")]
+    public async Task The_headers_of_joined_files_are_skipped_and_counted(string header)
+    {
+        (string[] elements, string[] ignored) = await ImportAsync($"source,target\nann,bob\n{header}\nbob,cy\n");
+
+        Assert.Equal(["id=ann", "id=bob", "id=cy", "0>1 edge", "1>2 edge"], elements);
+        Assert.Equal(["0.csv: 1 rows that repeat the header"], ignored);
+    }
+
+    [Theory]
+    [InlineData("zip\n10115\n", "zip\n01067\n", "zip=10115|zip=01067")]
+    [InlineData("zip\n01067\n", "zip\n10115\n", "zip=01067|zip=10115")]
+    [InlineData("zip\n10115\n", "zip:string\n20095\n", "zip=10115|zip=20095")]
+    [InlineData("n\nNA\n", "n\n7\n", "|n=int64:7")]
+    public async Task A_column_has_one_kind_in_all_files(string first, string second, string expected)
+    {
+        (string[] elements, string[] ignored) = await ImportAsync(first, second);
+
+        Assert.Equal(expected.Split('|'), elements);
+        Assert.Single(ignored);
+    }
+
+    [Fact]
+    public async Task Another_kind_under_another_label_is_reported()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+
+        ImportSummary summary = await TransferFiles.ImportAsync(
+            store, TransferFiles.Of("a.csv", "size\n42\n", "Shoe"), TransferFiles.Of("b.csv", "size\nXL\n", "Shirt"));
+
+        Assert.Equal([":Shoe size=int64:42", ":Shirt size=XL"], await TransferFiles.DescribeAsync(store));
+        Assert.Equal([new("a.csv", "differences between the numbers of column 'size' and its texts in b.csv", 1)], summary.Ignored);
+    }
 
     [Theory]
     [InlineData("Source,Target,Type\n1,2,Undirected\n", 2)]
@@ -176,11 +219,23 @@ public sealed class CsvDialectTests
     [InlineData("a.csv", "source,target,directed\n1,2,false\n2,3,ture\n", "line 3: the cell of column 'directed' is no direction")]
     [InlineData("a.csv", "%%MatrixMarket matrix coordinate real symmetric\n2 2 1\n2 1 0.5\n", "line 1: the file is a Matrix Market")]
     [InlineData("a.csv", "1,Ada\n2,Charles\n", "line 1: the first row begins with a number, so the header seems to be missing")]
+    [InlineData("a.csv", "Oslo,road,Bergen\nBergen,road,Molde\n", "line 2: the row has most cells of the first, so the header seems")]
+    [InlineData("a.csv", "ann,bob\ncy,dan\nbob,eve\n", "line 3: 'bob' in the first row looks like 'bob'")]
+    [InlineData("a.csv", "u1,u2\nu3,u4\n", "line 2: 'u1' in the first row looks like 'u3'")]
+    [InlineData("a.csv", "Ada,1815,1852\nMary,1780,1872\n", "line 2: '1815' in the first row looks like '1780'")]
+    [InlineData("a.csv", "Ada,ada@a.example\nMary,mary@b.example\n", "line 2: 'ada@a.example' in the first row looks like")]
+    [InlineData("a.csv", "Ada,2026-01-02\nMary,2025-11-12\n", "line 2: '2026-01-02' in the first row looks like")]
+    [InlineData("a.csv", "source,target\nann,bob\ntarget,source\ncy,bob\n", "line 3: the row looks like the header of another file")]
+    [InlineData("a.csv", "source,target\nann,bob\nFrom,To\ncy,bob\n", "line 3: the row looks like the header of another file")]
+    [InlineData("a.csv", "id,name\n1,Ada\nid,title\n2,Emma\n", "line 3: the row looks like the header of another file")]
+    [InlineData("a.csv", "name,city\nAda,Bath\n\uFEFFtitle,genre\n", "line 3: the row looks like the header of another file")]
+    [InlineData("a.csv", "name,v\na,3.10\nb,3.9\nc,3.1\n", "line 4: '3.1' in column 'v' would become the same number as '3.10'")]
+    [InlineData("a.csv", "v\n0.10000000000000000001\n0.10000000000000000002\n", "line 3: '0.10000000000000000002' in column 'v' would")]
     [InlineData("a.csv", "Report\nid;name\n1;Ada\n", "line 2: the row has 2 cells, and the header 1: remove titles")]
     [InlineData("a.csv", "# one\n\n# two\nid,n:int\n1,x\n", "line 5: property 'n'")]
     [InlineData("a.csv", "id:ID{color:red}\n1\n", "line 1: column 'id:ID{color:red}': the option 'color:red' does not apply")]
     [InlineData("a.csv", "at:datetime{timezone:Europe/Berlin}\n2026-12-18 18:24\n", "line 2: property 'at': the zone 'Europe/Berlin'")]
-    [InlineData("a.csv", "~id,~from,~to\ne,1,2\n", "line 2: there is no node '1': an edge can only refer to nodes in the files of")]
+    [InlineData("a.csv", "~id,~from,~to\ne,1,2\n", "line 2: there is no node '1' in the files of this import: to refer")]
     [InlineData("a.csv", "_id,_labels,_start,_end\n1,:A,1,1\n", "line 2: the row has the start of an edge, and the id")]
     [InlineData("a.csv", "<?xml version='1.0'?><graphml/>", "line 1: the file is XML")]
     [InlineData("a.csv", Lines, "line 1: the file is JSON")]
@@ -255,22 +310,8 @@ public sealed class CsvDialectTests
         ImportSummary summary = await TransferFiles.ImportAsync(
             store, [.. files.Select(static (text, i) => TransferFiles.Of($"{i}.csv", text))]);
         return (
-            [.. (await TransferFiles.ContentAsync(store)).Skip(1).Select(Describe)],
+            await TransferFiles.DescribeAsync(store),
             [.. summary.Ignored.Select(static part => $"{part.File}: {part.Count} {part.What}")]);
-    }
-
-    private static string Describe(string line)
-    {
-        string[] parts = line.Split(',', 2);
-        using JsonDocument document = JsonDocument.Parse($"{{{parts[1]}");
-        IEnumerable<string> start = parts[0].Split(' ') is ["edge", _, string from, string to]
-            ? [$"{from}>{to}", document.RootElement.GetProperty("type").GetString()!]
-            : document.RootElement.GetProperty("labels").EnumerateArray().Select(static label => $":{label}");
-        IEnumerable<string> properties =
-            from property in document.RootElement.GetProperty("properties").EnumerateObject()
-            let value = property.Value.EnumerateObject().Single()
-            select $"{property.Name}={(value.Name == "text" ? value.Value.GetString() : $"{value.Name}:{value.Value.GetRawText()}")}";
-        return string.Join(' ', start.Concat(properties));
     }
 
     /// <summary>Keeps its position after disposal.</summary>

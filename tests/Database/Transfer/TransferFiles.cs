@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using SimGraph.Storage.Lsm;
 using SimGraph.Tests.Storage.Graph;
 using SimGraph.Transfer;
@@ -38,5 +39,23 @@ internal static class TransferFiles
         ImportFile[] exported = await ExportAsync(store, FileFormat.JsonLines);
         using StreamReader reader = new(exported[0].Open());
         return GraphTransferTests.Renumbered((await reader.ReadToEndAsync()).TrimEnd('\n').Split('\n'));
+    }
+
+    /// <summary>Returns a short line for each node and edge.</summary>
+    public static async Task<string[]> DescribeAsync(StoreUnderTest store) =>
+        [.. (await ContentAsync(store)).Where(static line => !line.StartsWith('{')).Select(Describe)];
+
+    private static string Describe(string line)
+    {
+        string[] parts = line.Split(',', 2);
+        using JsonDocument document = JsonDocument.Parse($"{{{parts[1]}");
+        IEnumerable<string> start = parts[0].Split(' ') is ["edge", _, string from, string to]
+            ? [$"{from}>{to}", document.RootElement.GetProperty("type").GetString()!]
+            : document.RootElement.GetProperty("labels").EnumerateArray().Select(static label => $":{label}");
+        IEnumerable<string> properties =
+            from property in document.RootElement.GetProperty("properties").EnumerateObject()
+            let value = property.Value.EnumerateObject().Single()
+            select $"{property.Name}={(value.Name == "text" ? value.Value.GetString() : $"{value.Name}:{value.Value.GetRawText()}")}";
+        return string.Join(' ', start.Concat(properties));
     }
 }

@@ -28,6 +28,8 @@ public sealed class ImportCommandTests : IDisposable
         await ServerCommandLine.AssertRunsAsync(0, "imported 2 nodes and 1 edges", import);
         await ServerCommandLine.AssertRunsAsync(0, "these files were imported before (2 nodes and 1 edges)", import);
         await ServerCommandLine.AssertRunsAsync(
+            0, "added 0 nodes and 0 edges, and matched 2 nodes and 1 edges", [.. import, "--key", "id"]);
+        await ServerCommandLine.AssertRunsAsync(
             6, "bad.csv, line 2: property 'x': 'one' is not an integer", "import", "--to", $"{address}",
             await WriteAsync("bad.csv", "x:int\none\n"));
         await ServerCommandLine.AssertRunsAsync(1, "missing.csv: there is no such file", "import", "--to", $"{address}", "missing.csv");

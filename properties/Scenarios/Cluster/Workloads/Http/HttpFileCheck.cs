@@ -115,9 +115,7 @@ internal sealed class HttpFileCheck
         IEnumerable<string> head = isCsv ? lines[..1] : lines.TakeWhile(static line => !line.StartsWith("<node", StringComparison.Ordinal));
         IEnumerable<string> own = lines.Where(line => line.Contains(_name, StringComparison.Ordinal))
             .Select(line => line.Replace(_name, label, StringComparison.Ordinal));
-
-        // Without a name of its own, a copy with another label counts as a correction.
-        HttpRequest copy = Post($"{format}&name={label}", [.. head, .. own, isCsv ? string.Empty : GraphMlEnd]);
+        HttpRequest copy = Post(format, [.. head, .. own, isCsv ? string.Empty : GraphMlEnd]);
         _imports.Add(new FileImport(label, copy, Elements: isCsv ? 1 : 2));
     }
 

@@ -1,0 +1,85 @@
+using SimGraph.Storage.Graph;
+
+namespace SimGraph.Transfer.Importing;
+
+/// <summary>The properties by which an import finds its nodes in the graph, see docs/database/import-export.md.</summary>
+internal sealed class ImportKeys
+{
+    private const string AnyLabel = "*";
+
+    private readonly (string? Label, string Property)[] _keys;
+
+    private ImportKeys(string text)
+    {
+        Text = text;
+        _keys = [.. text.Split(',').Select(static key => key.Split('=', 2, StringSplitOptions.TrimEntries)).Select(static parts => (
+            parts.Length == 2 ? GraphLimits.CheckedName(parts[0], "label of the key") : null, GraphLimits.CheckedName(parts[^1], "key")))];
+        if (_keys.DistinctBy(static key => key.Label is AnyLabel ? null : key.Label).Count() < _keys.Length)
+        {
+            throw new ArgumentException($"the key '{text}' has two properties for the same nodes: write PROPERTY, or LABEL=PROPERTY");
+        }
+    }
+
+    /// <summary>The keys as the user gave them.</summary>
+    public string Text { get; }
+
+    /// <summary>Whether the end of an edge becomes a node if none has its key.</summary>
+    public bool CreatesEnds { get; private init; }
+
+    /// <summary>Whether an edge is added although the graph has an equal one.</summary>
+    public bool AddsEdges { get; private init; }
+
+    public IEnumerable<IndexDefinition> Indexes => _keys.Select(static key => new IndexDefinition(ElementKind.Node, key.Property));
+
+    /// <summary>Parses a list such as <c>id</c> or <c>Person=email,Book=isbn</c>; returns null if there is none.</summary>
+    /// <exception cref="ArgumentException">The list is invalid, or an option needs one.</exception>
+    public static ImportKeys? Parse(string? text, bool createsEnds = false, bool addsEdges = false) =>
+        text is not null ? new ImportKeys(text) { CreatesEnds = createsEnds, AddsEdges = addsEdges }
+        : createsEnds || addsEdges ? throw new ArgumentException("create-ends and add-edges need a key")
+        : null;
+
+    /// <summary>Returns the key of a node in a file. Equal values identify different nodes under different labels.</summary>
+    /// <exception cref="ImportException">The node has no valid key.</exception>
+    public NodeKey KeyOf(ImportFile file, SourceNode node)
+    {
+        ImportException Refusal(string reason) => new(file.Name, node.Line, reason);
+        (string? label, string property) = KeysFor(node.Labels) is [var first, ..] ? first
+            : throw Refusal($"the key '{Text}' names no property for a node with the labels '{node.Labels}'");
+        label ??= file.Tag is { } tag && node.Labels.Contains(tag) ? tag
+            : node.Labels.Count <= 1 ? node.Labels.AsSpan() is [var only] ? only : null
+            : throw Refusal($"the node has several labels: write the key as {node.Labels[0]}={property}, or as *={property} for any label");
+        string text = !node.Properties.TryGet(property, out PropertyValue value) ? string.Empty : value.Kind switch
+        {
+            PropertyKind.Text => value.AsText(),
+            PropertyKind.Int64 => NodeKey.TextOf(value.AsInt64()),
+            _ => throw Refusal($"the key '{property}' is neither a text nor an integer; in CSV, name its column {property}:string"),
+        };
+        return string.IsNullOrWhiteSpace(text)
+            ? throw Refusal($"the node has no value for the key '{property}'; its other properties are: "
+                + string.Join(", ", node.Properties.Without(property).Select(static one => one.Key)))
+            : new NodeKey(label is AnyLabel ? null : label, property, text);
+    }
+
+    /// <summary>Returns the keys by which the end of an edge may name its node. Its id space, if it has one, is the label.</summary>
+    /// <exception cref="ImportException">There is no key for the label, or no key can be this long.</exception>
+    public NodeKey[] KeysOf(ImportFile file, string end, long line)
+    {
+        (string? space, string text) = end.Split(SourceIds.Separator, 2) is [var name, var id] ? (name, id) : (null, end);
+        (string? Label, string Property)[] keys = space is null ? _keys
+            : Array.FindAll(_keys, key => key.Label == space) is { Length: > 0 } own ? own
+            : Array.FindAll(_keys, static key => key.Label is null or AnyLabel);
+        return keys.Length == 0 ? throw new ImportException(file.Name, line, $"the key '{Text}' names no property for the label {space}")
+            : GraphLimits.StrictUtf8.GetByteCount(text) > GraphLimits.IndexedValueBytesMax
+                || GraphLimits.StrictUtf8.GetByteCount(space ?? string.Empty) > GraphLimits.NameBytesMax
+                ? throw new ImportException(file.Name, line, "the end of the edge, or its label, is too long for a key")
+            : CreatesEnds && keys.Length > 1 ? throw new ImportException(
+                file.Name, line, "a new end may have several keys: name its label in the columns :START_ID(LABEL) and :END_ID(LABEL)")
+            : [.. keys.Select(key => new NodeKey(key.Label is AnyLabel ? null : key.Label ?? space, key.Property, text))];
+    }
+
+    private (string? Label, string Property)[] KeysFor(LabelSet labels) => labels.Count == 0 && _keys.Length == 1 ? _keys :
+    [
+        .. _keys.Where(key => key.Label is { } label && labels.Contains(label)),
+        .. _keys.Where(static key => key.Label is null or AnyLabel),
+    ];
+}
