@@ -115,7 +115,7 @@ internal sealed class HttpInspector(
     private async Task FollowMemberAsync(IPlatform platform, HttpMember member, CancellationToken stop)
     {
         var reads = new HttpGraphCheck(World, graph, AskMemberAsync, AskAnyAsync);
-        var request = new HttpRequest("GET", "/changes") { Token = Token };
+        var request = new HttpRequest("GET", "/changes?stale=true") { Token = Token };
         while (World.Now < run.FaultsEnd)
         {
             reads.CheckChanges(await _caller.AskAsync(member.Address, request, run.FaultsEnd - World.Now + Patience, stop));

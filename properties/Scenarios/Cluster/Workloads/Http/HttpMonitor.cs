@@ -1,12 +1,16 @@
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Cluster.Workloads.Http;
 
-/// <summary>Polls the members as a load balancer does. While a member cannot serve, its health must name the cause.</summary>
-internal sealed class HttpMonitor(Machine machine, IReadOnlyList<HttpMember> members) : IMachineProgram
+/// <summary>
+/// Polls the members as a load balancer does. While a member cannot serve, its health must name the cause. While the faults last, it also
+/// keeps a stream of changes open on each member, so that <see cref="HeartbeatCheck"/> sees those that fall behind.
+/// </summary>
+internal sealed class HttpMonitor(Machine machine, ClusterRun run, IReadOnlyList<HttpMember> members) : IMachineProgram
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
     private readonly Dictionary<HttpMember, (TimeSpan Asked, HttpReply Reply)> _latest = [];
@@ -22,7 +26,25 @@ internal sealed class HttpMonitor(Machine machine, IReadOnlyList<HttpMember> mem
             : latest.Reply.Status == 200 ? null : $"{member.Machine.Name} answers {latest.Reply.Status} {latest.Reply.Text}")
         .FirstOrDefault(static problem => problem is not null);
 
-    private async Task RunAsync(IPlatform platform, CancellationToken stop)
+    private Task RunAsync(IPlatform platform, CancellationToken stop)
+    {
+        // A sole member is always current, and a sole place for a stream is left to the clients.
+        bool follows = members.Count > 1 && run.Plan.Http!.RequestsMax > 1;
+        return Join.AllAsync([PollAsync(platform, stop), .. members.Where(_ => follows).Select(one => FollowAsync(platform, one, stop))]);
+    }
+
+    private async Task FollowAsync(IPlatform platform, HttpMember member, CancellationToken stop)
+    {
+        var caller = new HttpCaller(machine.World, platform);
+        var request = new HttpRequest("GET", "/changes") { Token = HttpTokens.TokenOf(HttpTokens.Others, "read") };
+        while (machine.World.Now < run.FaultsEnd)
+        {
+            await caller.AskAsync(member.Address, request, run.FaultsEnd - machine.World.Now, stop);
+            await platform.Clock.DelayAsync(Interval / 4, stop);
+        }
+    }
+
+    private async Task PollAsync(IPlatform platform, CancellationToken stop)
     {
         var caller = new HttpCaller(machine.World, platform);
         for (int turn = 0; !stop.IsCancellationRequested; turn++)

@@ -67,7 +67,7 @@ public sealed record HttpPlan
     /// <summary>Whether the members often have no memory for a request, and their node ports room for only one large frame.</summary>
     public bool ScarceMemory { get; init; }
 
-    /// <summary>Whether heartbeats are frequent, and clients that do not read are disconnected soon.</summary>
+    /// <summary>Whether heartbeats are more frequent, and clients that do not read are disconnected soon.</summary>
     public bool ShortTimeouts { get; init; }
 
     /// <summary>Elements per step when deleting a node or building an index; 0 for no steps.</summary>

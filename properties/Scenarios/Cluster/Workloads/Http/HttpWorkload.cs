@@ -49,7 +49,7 @@ internal sealed class HttpWorkload : Workload
         HttpOptions ofMembers = http with { Cluster = own };
         _members = [.. Cluster.Nodes.Select(node => new HttpMember(Cluster, node, _graph, _plan, ofMembers, tokens, _auditOptions))];
         WorkloadPrograms programs = run.Programs;
-        _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _members));
+        _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), run, _members));
         _replica = !_plan.ReadReplica ? null : programs.Add(
             new HttpReplica(programs.AddServer("hr1", run.Plan.Disk), PublisherComponent.FollowerOf("hr1", Cluster), http, tokens));
         Array.ForEach(clients, AddClient);
@@ -184,7 +184,7 @@ internal sealed class HttpWorkload : Workload
         HostNames = plan.SmallLimits ? [HttpMisuse.KnownHost] : ["other.example", $"{HttpMisuse.KnownHost}."],
         WriteLimit = TimeSpan.FromSeconds(plan.ShortTimeouts ? 0.5 : 5),
         ExplainLimit = TimeSpan.FromSeconds(plan.ShortTimeouts ? 0.02 : 2),
-        BeatInterval = TimeSpan.FromSeconds(plan.ShortTimeouts ? 0.1 : 15),
+        BeatInterval = TimeSpan.FromSeconds(plan.ShortTimeouts ? 0.1 : 0.3),
         BodyBytesMax = plan.SmallLimits ? HttpPlan.SmallBodyBytes : 8 << 20,
         ImportsMax = plan.SmallLimits ? 1 : 2,
         ImportBytesMax = plan.SmallLimits ? HttpPlan.SmallImportBytes : 2L << 30,

@@ -22,9 +22,9 @@ internal sealed class ServerSilence(Machine server, HttpOptions options, string 
     private TimeSpan _limit = options.RequestLimit;
     private TimeSpan _readBefore = server.Process!.TimeInReads;
 
-    /// <summary>The server has sent a part. An endless stream may now be idle until its next heartbeat.</summary>
+    /// <summary>The server has sent a part. An endless stream may now be idle until its next heartbeat, and then pass a barrier.</summary>
     public void Begin() => (_since, _limit, _readBefore) =
-        (server.World.Now, new[] { options.RequestLimit, options.BeatInterval }.Max(), _process.TimeInReads);
+        (server.World.Now, new[] { options.RequestLimit, options.BeatInterval + (options.RequestLimit / 6) }.Max(), _process.TimeInReads);
 
     /// <summary>The server sends a part, or either side ends the connection.</summary>
     public void End()
