@@ -1,6 +1,8 @@
 // Files with the same label are parts of one table, such as the months of a year. A column without a type therefore has one kind in all of
-// them. Under another label, the same name may mean something else, so a difference there is only reported.
+// them. Under another label, the same name may mean something else, so a difference there is only reported. So is one from the nodes of
+// the graph: the reading of a file must depend only on the files, or an interrupted import could not continue.
 
+using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Cells;
 using SimGraph.Transfer.Importing;
 
@@ -12,6 +14,7 @@ internal sealed class ColumnKinds
     /// <summary>Bounds the memory. Beyond this many numbers, <see cref="PlainColumn.Report"/> still names uneven trailing zeros.</summary>
     private const int SpellingsMax = 16_384;
     private const int SpellingBytes = 192;
+    private const int ComparedNodes = 4;
 
     private readonly List<(ImportFile File, bool HasEdges, PlainColumn[] Columns)> _tables = [];
     private readonly Dictionary<(string? Tag, string Key, double Value), string> _spellings = [];
@@ -52,6 +55,32 @@ internal sealed class ColumnKinds
         }
 
         _tables.ForEach(static table => PlainColumn.Check(table.File.Name, table.Columns));
+    }
+
+    /// <summary>Reports the columns of nodes that have another kind in the first nodes of the graph with their label.</summary>
+    public async Task<List<IgnoredCount>> CompareAsync(IGraphConnection connection, CancellationToken cancellation)
+    {
+        List<IgnoredCount> differences = [];
+        foreach ((ImportFile file, _, PlainColumn[] columns) in _tables.Where(static one => one is { HasEdges: false, Columns: [_, ..] }))
+        {
+            GraphQuery first = file.Tag is null ? new ListElements(ElementKind.Node, Limit: ComparedNodes)
+                : new FindByLabel(file.Tag, Limit: ComparedNodes);
+            foreach (ElementId id in ((ElementsAnswer)await connection.ReadAsync(first, cancellation)).Elements)
+            {
+                GraphNode? node = ((NodeAnswer)await connection.ReadAsync(new GetNode(id), cancellation)).Node;
+                differences.AddRange(
+                    from column in columns
+                    where node is not null && !RecordFormat.IsRecord(node) && node.Properties.TryGet(column.Key, out PropertyValue stored)
+                        && (column.HasNumbers ? stored.Kind == PropertyKind.Text : column.ShowsTexts && NumberOrder.IsNumber(stored.Kind))
+                    select new IgnoredCount(
+                        file.Name,
+                        $"differences between the {(column.HasNumbers ? "numbers" : "texts")} of column '{column.Key}' and its "
+                            + $"{(column.HasNumbers ? "texts" : "numbers")} in the graph",
+                        1));
+            }
+        }
+
+        return [.. differences.Distinct()];
     }
 
     private void NoteTexts(ImportFile file, bool hasEdges, string key)

@@ -78,6 +78,9 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator, Func
     private bool HasFractions =>
         column.Kind == CellKind.Number || Has(Form.Exponent) || Has(Form.Infinite) || (Points ?? Commas) is not null;
 
+    /// <summary>Among plain integers, 1e3 may be a code.</summary>
+    private bool HasRareExponents => Has(Form.Exponent) && Has(Form.Integer) && (Points ?? Commas) is null;
+
     private (string Cell, long Line)? Points => _first[(int)Form.Point] ?? _first[(int)Form.PointOrGroup];
 
     private (string Cell, long Line)? Commas => _first[(int)Form.Comma] ?? _first[(int)Form.CommaOrGroup];
@@ -148,6 +151,7 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator, Func
         {
             ignore($"marks for missing numbers in column '{column.Key}', such as '{_first[(int)Form.Gap]?.Cell}'", _gaps);
             ignore($"trailing zeros in column '{column.Key}', as in '{_padded.Cell}'", _padded.Decimals > _decimalsMin ? 1 : 0);
+            ignore($"exponents in column '{column.Key}', as in '{_first[(int)Form.Exponent]?.Cell}'", HasRareExponents ? 1 : 0);
             ignore($"differences between the numbers of column '{column.Key}' and its texts in {_textsIn}", _textsIn is null ? 0 : 1);
         }
         else if (FirstText is { } text)
@@ -190,15 +194,13 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator, Func
             : text[0] switch { '+' => Form.Plus, '-' => Form.Negative, _ => Form.Integer };
     }
 
-    private static ReadOnlySpan<char> DecimalsOf(string text) => text.IndexOf('.') is >= 0 and int point ? text.AsSpan(point + 1) : [];
-
     private void SurveyDecimals(string text, long line)
     {
-        ReadOnlySpan<char> decimals = DecimalsOf(text);
+        ReadOnlySpan<char> decimals = text.IndexOf('.') is >= 0 and int point ? text.AsSpan(point + 1) : [];
         _decimalsMin = Math.Min(_decimalsMin, decimals.Length);
         _padded = decimals is [.., '0'] && decimals.Length > _padded.Decimals ? (text, decimals.Length) : _padded;
         if (!decimals.IsEmpty && spell(double.Parse(text, CultureInfo.InvariantCulture), text) is var other
-            && !decimals.SequenceEqual(DecimalsOf(other)))
+            && !text.AsSpan().TrimStart("+-0").SequenceEqual(other.AsSpan().TrimStart("+-0")))
         {
             _collision ??= (text, line, other);
         }

@@ -44,6 +44,8 @@ internal sealed class GraphImporter(
     {
         ImportPlan plan = await ImportPlan.ReadAsync(files, Keys, IdBytesMax, progress, cancellationToken);
         await IndexBuild.CheckValuesAsync(connections[0], plan, cancellationToken);
+        List<IgnoredCount> differences = await plan.Kinds.CompareAsync(connections[0], cancellationToken);
+        ImportSummary summary = new(plan.Nodes, plan.Edges, [.. plan.Ignored, .. differences]);
         ImportRecord? record = Keys is { AddsEdges: false } ? null
             : await EarlierImport.OpenAsync(connections[0], plan, await HashAsync(files, name, cancellationToken), cancellationToken);
         foreach (IndexDefinition index in plan.Indexes)
@@ -52,7 +54,6 @@ internal sealed class GraphImporter(
         }
 
         var nodes = new ElementId[plan.Nodes + plan.OtherEnds.Count];
-        ImportSummary summary = new(plan.Nodes, plan.Edges, plan.Ignored);
         summary = Keys is null ? summary : await MatchAsync(summary, Keys, plan, nodes, cancellationToken);
         return record is null ? summary : await AddAsync(summary, record, plan, nodes, cancellationToken);
     }

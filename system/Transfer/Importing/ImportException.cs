@@ -22,10 +22,8 @@ internal sealed class ImportException(string file, long line, string reason, Exc
     });
 
     /// <inheritdoc cref="Refused(ImportFile, long, GraphError)"/>
-    public static ImportException Refused(ImportFile file, long line, string reason) => new(
-        file.Name, line,
-        $"{reason}. What was imported before stays. Repeat the import to continue it; a corrected file needs --key (over HTTP: key), "
-            + "or all its rows are added again");
+    public static ImportException Refused(ImportFile file, long line, string reason) =>
+        new(file.Name, line, $"{reason}. What was imported before stays: repeat the import, or import a corrected file with a key");
 
     /// <summary>
     /// Drops the middle of a long reason, which may quote a cell of several megabytes. The cause is at the start or the end.

@@ -1,3 +1,4 @@
+using System.Text;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
@@ -69,8 +70,8 @@ internal sealed class ImportKeys
             : Array.FindAll(_keys, key => key.Label == space) is { Length: > 0 } own ? own
             : Array.FindAll(_keys, static key => key.Label is null or AnyLabel);
         return keys.Length == 0 ? throw new ImportException(file.Name, line, $"the key '{Text}' names no property for the label {space}")
-            : GraphLimits.StrictUtf8.GetByteCount(text) > GraphLimits.IndexedValueBytesMax
-                || GraphLimits.StrictUtf8.GetByteCount(space ?? string.Empty) > GraphLimits.NameBytesMax
+            : Encoding.UTF8.GetByteCount(text) > GraphLimits.IndexedValueBytesMax
+                || Encoding.UTF8.GetByteCount(space ?? string.Empty) > GraphLimits.NameBytesMax
                 ? throw new ImportException(file.Name, line, "the end of the edge, or its label, is too long for a key")
             : CreatesEnds && keys.Length > 1 ? throw new ImportException(
                 file.Name, line, "a new end may have several keys: name its label in the columns :START_ID(LABEL) and :END_ID(LABEL)")

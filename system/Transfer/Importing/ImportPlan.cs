@@ -23,9 +23,9 @@ internal sealed class ImportPlan
     private readonly IProgress<ImportProgress>? _progress;
     private long _idBytesLeft;
 
-    private ImportPlan(IReadOnlyList<ImportSource> sources, ImportKeys? keys, long idBytesMax, IProgress<ImportProgress>? progress)
+    private ImportPlan(IReadOnlyList<ImportFile> files, ImportKeys? keys, long idBytesMax, IProgress<ImportProgress>? progress)
     {
-        Sources = sources;
+        Sources = [.. files.Select(file => ImportSource.Of(file, Kinds))];
         _keys = keys;
         _indexes.AddRange(keys?.Indexes ?? []);
         _idBytesLeft = idBytesMax;
@@ -33,6 +33,8 @@ internal sealed class ImportPlan
     }
 
     public IReadOnlyList<ImportSource> Sources { get; }
+
+    public ColumnKinds Kinds { get; } = new();
 
     /// <summary>The indexes that the files define, and those of the keys.</summary>
     public IReadOnlyList<IndexDefinition> Indexes => _indexes;
@@ -67,16 +69,15 @@ internal sealed class ImportPlan
         IReadOnlyList<ImportFile> files, ImportKeys? keys, long idBytesMax, IProgress<ImportProgress>? progress,
         CancellationToken cancellation)
     {
-        ColumnKinds kinds = new();
-        ImportSource[] sources = [.. files.Select(file => ImportSource.Of(file, kinds))];
-        ImportPlan plan = new(sources, keys, idBytesMax, progress);
+        ImportPlan plan = new(files, keys, idBytesMax, progress);
+        IReadOnlyList<ImportSource> sources = plan.Sources;
         foreach (ImportSource source in sources)
         {
             await source.CheckSignatureAsync(cancellation);
             await source.SurveyAsync(cancellation);
         }
 
-        kinds.Decide();
+        plan.Kinds.Decide();
         foreach (ImportSource source in sources)
         {
             plan._indexes.AddRange(await source.ReadIndexesAsync(cancellation));

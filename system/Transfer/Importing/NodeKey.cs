@@ -24,8 +24,8 @@ internal readonly record struct NodeKey(string? Label, string Property, string T
     public static string TextOf(long value) => value.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Describes a key that more than one node has.</summary>
-    public string Ambiguity => $"several nodes of the graph have {this}: name a key that identifies them"
-        + (Label is null ? $", or their label, as in LABEL={Property} or the columns :START_ID(LABEL) and :END_ID(LABEL)" : string.Empty);
+    public string Ambiguity => $"several nodes of the graph have {this}: make the key unique"
+        + (Label is null ? $", or name their label, as in LABEL={Property} or the columns :START_ID(LABEL) and :END_ID(LABEL)" : string.Empty);
 
     public override string ToString() => Label is null ? $"{Property} '{Text}'" : $"the label {Label} and {Property} '{Text}'";
 }

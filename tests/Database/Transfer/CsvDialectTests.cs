@@ -96,9 +96,12 @@ public sealed class CsvDialectTests
         (await ImportAsync("a,b,c:string\n1,2,3\nNA,8S,4\n")).Ignored);
 
     [Fact]
-    public async Task Trailing_zeros_are_reported_unless_all_cells_have_as_many_decimals() => Assert.Equal(
-        ["0.csv: 1 trailing zeros in column 'a', as in '3.10'", "0.csv: 1 trailing zeros in column 'c', as in '1.0'"],
-        (await ImportAsync("a,b,c\n3.10,3.10,1.0\n3.9,3.90,1\n")).Ignored);
+    public async Task Uneven_notations_of_numbers_are_reported() => Assert.Equal(
+        [
+            "0.csv: 1 trailing zeros in column 'a', as in '3.10'", "0.csv: 1 trailing zeros in column 'c', as in '1.0'",
+            "0.csv: 1 exponents in column 'd', as in '1e3'",
+        ],
+        (await ImportAsync("a,b,c,d\n3.10,3.10,1.0,1e3\n3.9,3.90,1,1000\n")).Ignored);
 
     [Theory]
     [InlineData("source,target")]
@@ -122,6 +125,19 @@ public sealed class CsvDialectTests
 
         Assert.Equal(expected.Split('|'), elements);
         Assert.Single(ignored);
+    }
+
+    [Theory]
+    [InlineData("10115", "01067", "differences between the texts of column 'zip' and its numbers in the graph")]
+    [InlineData("01067", "10115", "differences between the numbers of column 'zip' and its texts in the graph")]
+    public async Task Another_kind_in_the_graph_is_reported(string first, string second, string report)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+        await TransferFiles.ImportAsync(store, TransferFiles.Of("a.csv", $"zip\n{first}\n"));
+
+        ImportSummary summary = await TransferFiles.ImportAsync(store, TransferFiles.Of("b.csv", $"zip\n{second}\n"));
+
+        Assert.Equal([new("b.csv", report, 1)], summary.Ignored);
     }
 
     [Fact]
@@ -230,7 +246,7 @@ public sealed class CsvDialectTests
     [InlineData("a.csv", "id,name\n1,Ada\nid,title\n2,Emma\n", "line 3: the row looks like the header of another file")]
     [InlineData("a.csv", "name,city\nAda,Bath\n\uFEFFtitle,genre\n", "line 3: the row looks like the header of another file")]
     [InlineData("a.csv", "name,v\na,3.10\nb,3.9\nc,3.1\n", "line 4: '3.1' in column 'v' would become the same number as '3.10'")]
-    [InlineData("a.csv", "v\n0.10000000000000000001\n0.10000000000000000002\n", "line 3: '0.10000000000000000002' in column 'v' would")]
+    [InlineData("a.csv", "v\n9007199254740992.0\n9007199254740993.0\n", "line 3: '9007199254740993.0' in column 'v' would become")]
     [InlineData("a.csv", "Report\nid;name\n1;Ada\n", "line 2: the row has 2 cells, and the header 1: remove titles")]
     [InlineData("a.csv", "# one\n\n# two\nid,n:int\n1,x\n", "line 5: property 'n'")]
     [InlineData("a.csv", "id:ID{color:red}\n1\n", "line 1: column 'id:ID{color:red}': the option 'color:red' does not apply")]

@@ -21,7 +21,7 @@ public sealed class RepeatedImportTests
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
         await TransferFiles.ImportAsync(store, TransferFiles.Of("may.csv", $"n\n{string.Join('\n', Enumerable.Range(0, 200))}", "Sale"));
-        StoreConnection connection = new(store) { ReadsUntilFailure = 20 };
+        StoreConnection connection = new(store) { ReadsUntilFailure = 30 };
 
         ImportSummary summary = await ImportAsync(connection, [TransferFiles.Of("june.csv", "n\n0\n1\n", "Sale")]);
 
