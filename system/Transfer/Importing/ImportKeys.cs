@@ -58,25 +58,32 @@ internal sealed class ImportKeys
         return string.IsNullOrWhiteSpace(text)
             ? throw Refusal($"the node has no value for the key '{property}'; its other properties are: "
                 + string.Join(", ", node.Properties.Without(property).Select(static one => one.Key)))
-            : new NodeKey(label is AnyLabel ? null : label, property, text);
+            : Checked(new NodeKey(label is AnyLabel ? null : label, property, text), file, node.Line);
     }
 
     /// <summary>Returns the keys by which the end of an edge may name its node. Its id space, if it has one, is the label.</summary>
-    /// <exception cref="ImportException">There is no key for the label, or no key can be this long.</exception>
+    /// <exception cref="ImportException">There is no key for the label, or the end is no valid key.</exception>
     public NodeKey[] KeysOf(ImportFile file, string end, long line)
     {
         (string? space, string text) = end.Split(SourceIds.Separator, 2) is [var name, var id] ? (name, id) : (null, end);
         (string? Label, string Property)[] keys = space is null ? _keys
             : Array.FindAll(_keys, key => key.Label == space) is { Length: > 0 } own ? own
             : Array.FindAll(_keys, static key => key.Label is null or AnyLabel);
-        return keys.Length == 0 ? throw new ImportException(file.Name, line, $"the key '{Text}' names no property for the label {space}")
-            : Encoding.UTF8.GetByteCount(text) > GraphLimits.IndexedValueBytesMax
-                || Encoding.UTF8.GetByteCount(space ?? string.Empty) > GraphLimits.NameBytesMax
-                ? throw new ImportException(file.Name, line, "the end of the edge, or its label, is too long for a key")
-            : CreatesEnds && keys.Length > 1 ? throw new ImportException(
-                file.Name, line, "a new end may have several keys: name its label in the columns :START_ID(LABEL) and :END_ID(LABEL)")
-            : [.. keys.Select(key => new NodeKey(key.Label is AnyLabel ? null : key.Label ?? space, key.Property, text))];
+        string? problem = keys.Length == 0 ? $"the key '{Text}' names no property for the label {space}"
+            : CreatesEnds && keys.Length > 1 ? "a new end needs a label: name it in the columns :START_ID(LABEL) and :END_ID(LABEL)"
+            : null;
+        return problem is not null ? throw new ImportException(file.Name, line, problem)
+            : [.. keys.Select(key => Checked(new(key.Label is AnyLabel ? null : key.Label ?? space, key.Property, text), file, line))];
     }
+
+    /// <summary>A stray space is invisible in a spreadsheet, and would make the key of a second node.</summary>
+    private static NodeKey Checked(NodeKey key, ImportFile file, long line) =>
+        key.Text.AsSpan().Trim().Length < key.Text.Length
+            ? throw new ImportException(file.Name, line, $"the key '{key.Text}' begins or ends with a space: remove it")
+        : Encoding.UTF8.GetByteCount(key.Text) > GraphLimits.IndexedValueBytesMax
+            || Encoding.UTF8.GetByteCount(key.Label ?? string.Empty) > GraphLimits.NameBytesMax
+            ? throw new ImportException(file.Name, line, "the key has more than 4 KiB, or its label more than 256 bytes")
+        : key;
 
     private (string? Label, string Property)[] KeysFor(LabelSet labels) => labels.Count == 0 && _keys.Length == 1 ? _keys :
     [

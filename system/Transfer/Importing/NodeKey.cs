@@ -25,7 +25,7 @@ internal readonly record struct NodeKey(string? Label, string Property, string T
 
     /// <summary>Describes a key that more than one node has.</summary>
     public string Ambiguity => $"several nodes of the graph have {this}: make the key unique"
-        + (Label is null ? $", or name their label, as in LABEL={Property} or the columns :START_ID(LABEL) and :END_ID(LABEL)" : string.Empty);
+        + (Label is null ? $", or name the label, as in LABEL={Property} or the columns :START_ID(LABEL) and :END_ID(LABEL)" : "");
 
     public override string ToString() => Label is null ? $"{Property} '{Text}'" : $"the label {Label} and {Property} '{Text}'";
 }

@@ -42,6 +42,7 @@ public sealed class KeyedImportTests
     [Theory]
     [InlineData("name", "Person=name,n\nCy,1\nCy,2\n", "line 3: an earlier row also has the label Person and name 'Cy'")]
     [InlineData("name", "Person=name,n\nCy,1\n,2\n", "line 3: the node has no value for the key 'name'; its other properties are: n")]
+    [InlineData("name", "Person=name\nAda \n", "line 2: the key 'Ada ' begins or ends with a space")]
     [InlineData("n", "Person=n\n1.5\n", "line 2: the key 'n' is neither a text nor an integer")]
     [InlineData("Person=id", "Town=id\n1\n", "line 2: the key 'Person=id' names no property for a node with the labels 'Town'")]
     [InlineData("id", "=id:ID,:LABEL\n1,Person;Poet\n", "line 2: the node has several labels")]
