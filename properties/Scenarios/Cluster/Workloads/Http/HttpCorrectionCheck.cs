@@ -57,7 +57,7 @@ internal sealed class HttpCorrectionCheck(World world, string client, Func<HttpR
     {
         if (_table == 0 || _mayDelete || _uncertain.Count > UncertainMax)
         {
-            (_table, _mayDelete, _isImported, _hasDeleted, _hasKey) = (_table + 1, false, false, false, random.Next(3) > 0);
+            (_table, _mayDelete, _isImported, _hasDeleted, _hasKey) = (_table + 1, false, false, false, random.Next(2) == 0);
             _uncertain.Clear();
         }
 
@@ -65,7 +65,7 @@ internal sealed class HttpCorrectionCheck(World world, string client, Func<HttpR
         {
             await DeleteAsync(random, stop);
         }
-        else if (random.Next(2) == 0 && (_hasKey || _uncertain.Count == 0))
+        else if (random.Next(2) == 0 && (_hasKey || (_isImported && _uncertain.Count == 0)))
         {
             (_version, _hasKey) = (_version + 1, true);
         }
