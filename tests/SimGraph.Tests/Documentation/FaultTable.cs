@@ -36,7 +36,7 @@ internal static class FaultTable
     {
         _ when FaultKinds.IsOfCall(kind) => Topic.Call,
         _ when FaultKinds.IsOfNetwork(kind) => Topic.Network,
-        _ when FaultKinds.IsDiskError(kind) || $"{kind}".Contains("Disk", StringComparison.Ordinal) => Topic.Disk,
+        _ when FaultKinds.IsOfDisk(kind) || $"{kind}".Contains("Disk", StringComparison.Ordinal) => Topic.Disk,
         _ => Topic.Machine,
     };
 

@@ -15,6 +15,7 @@ internal sealed class FaultEffects(World world)
     public static readonly Action Nothing = static () => { };
 
     private const int SlowBytesPerSecond = 2_000;
+    private const int BloatedBytesPerSecond = 256 * 1024;
     private const int ClogMilliseconds = 1_000;
     private static readonly TimeSpan UntilHealed = TimeSpan.FromDays(36_500);
 
@@ -29,7 +30,7 @@ internal sealed class FaultEffects(World world)
         {
             Pause or Suspend or Starve => machine.Process is { } process ? BeginInProcess(fault, process) : Nothing,
             CutOff => Shared(machine, () => network.CutAll(machine), () => network.Reconnect(machine)),
-            Partition or OneWayCut or Split or CutFromPeers or Slow or Clog =>
+            Partition or OneWayCut or Split or CutFromPeers or Slow or Clog or Bufferbloat =>
                 fault.Others.Where(other => other != machine).Aggregate(Nothing, (end, other) => end + BeginOnLink(fault, machine, other)),
             ResetConnections => Instant(() => network.ResetConnections(machine)),
             LoseInFlight => Instant(() => network.LoseInFlight(machine)),
@@ -107,6 +108,7 @@ internal sealed class FaultEffects(World world)
         {
             DiskFull => Share(fault, DiskFull, disk, disk.FillFor, () => disk.FillFor(TimeSpan.Zero)),
             DiskStall => Share(fault, DiskStall, disk, left => disk.StallFor(TimeSpan.FromTicks(Math.Max(1, left.Ticks))), disk.EndStalls),
+            DeleteFiles => Instant(() => disk.DeleteAny(fault.Amount)),
             FailedDiskCall => Instant(disk.FailLatestCall),
             SlowDiskCall => Instant(() => disk.DelayLatestCall(TimeOf(fault))),
             ReadError => FailAll(ReadError, DiskFaultKind.ReadError),
@@ -132,6 +134,9 @@ internal sealed class FaultEffects(World world)
             case Slow:
                 int rate = fault.Amount > 0 ? fault.Amount : SlowBytesPerSecond;
                 return Both(Slow, left => network.Slow(machine, other, rate, left), static link => link.Slow(0, 0));
+            case Bufferbloat:
+                return Both(
+                    Bufferbloat, left => network.Bloat(machine, other, BloatedBytesPerSecond, left), static link => link.Slow(0, 0));
             case Clog:
                 var latency = TimeSpan.FromMilliseconds(fault.Amount > 0 ? fault.Amount : ClogMilliseconds);
                 return Both(Clog, left => network.Clog(machine, other, latency, left), static link => link.Clog(0, 0));

@@ -12,7 +12,11 @@ internal static class FaultKinds
 
     /// <summary>Whether a hosted system can list it. The others need a scenario's programs, a call in progress, or several steps.</summary>
     public static bool IsSupported(MachineFaultKind kind) =>
-        Enum.IsDefined(kind) && kind is not (Clone or FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting or Starve);
+        Enum.IsDefined(kind) && !IsOnlyForScenarios(kind)
+            && kind is not (FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting);
+
+    /// <summary>Whether hosted programs cannot get it in any way.</summary>
+    public static bool IsOnlyForScenarios(MachineFaultKind kind) => kind is Clone or Starve or Rollback or DeleteFiles or Bufferbloat;
 
     /// <summary>Whether the machine is off while the fault lasts.</summary>
     public static bool KeepsOff(MachineFaultKind kind) => kind is Crash or PowerLoss or PowerLossOfAll or Stop or Wipe;
@@ -29,13 +33,13 @@ internal static class FaultKinds
     public static bool IsOfCall(MachineFaultKind? kind) => kind is RequestLost or AnswerLost or TransientError or Hold or Redelivery;
 
     public static bool IsOfNetwork(MachineFaultKind kind) => HasOtherSide(kind) || IsOfCall(kind)
-        || kind is CutOff or CutFromPeers or ResetConnections or LoseInFlight or DnsFailure or DnsStall or DeadAddress;
+        || kind is CutOff or CutFromPeers or ResetConnections or LoseInFlight or DnsFailure or DnsStall or DeadAddress or Bufferbloat;
 
     /// <summary>Whether calls to the disk return errors, on which a correct program may exit.</summary>
     public static bool IsDiskError(MachineFaultKind kind) =>
         kind is DiskFull or ReadError or WriteError or FailedFlush or FailingDevice or StorageOutage or StatError;
 
-    public static bool IsOfDisk(MachineFaultKind kind) => IsDiskError(kind) || kind == DiskStall;
+    public static bool IsOfDisk(MachineFaultKind kind) => IsDiskError(kind) || kind is DiskStall or Rollback or DeleteFiles;
 
     /// <summary>Whether the fault is over as soon as it has been injected.</summary>
     public static bool IsInstant(MachineFaultKind kind) => kind is ResetConnections or LoseInFlight;

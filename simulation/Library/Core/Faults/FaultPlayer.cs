@@ -1,5 +1,6 @@
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
@@ -58,6 +59,12 @@ internal abstract class FaultPlayer(World world, TimeProvider clock)
     /// <summary>Begins a fault on one of its targets, and returns the action that ends it there.</summary>
     protected virtual Action Begin(Fault fault, Machine machine)
     {
+        if (fault.Kind == Rollback)
+        {
+            FolderCopy copy = machine.Disk.Copy();
+            return machine.Crash + (Action)(() => machine.Disk.Restore(copy)) + (() => HoldOff(fault, machine)());
+        }
+
         if (!FaultKinds.KeepsOff(fault.Kind))
         {
             Action end = Effects.Begin(fault, machine);

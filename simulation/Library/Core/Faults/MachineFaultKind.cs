@@ -180,4 +180,18 @@ public enum MachineFaultKind
     /// <summary>An AMQP broker delivers a message again, although its consumer has acknowledged it.</summary>
     /// <remarks>Only for hosted programs.</remarks>
     Redelivery,
+
+    /// <summary>
+    /// The disk is copied while the machine runs on. At the end, the process is killed, and restarts on that older copy.
+    /// </summary>
+    /// <remarks>Not for hosted services.</remarks>
+    Rollback,
+
+    /// <summary>A file, or a folder with its files, is deleted under the process. Open files stay usable.</summary>
+    /// <remarks>The amount selects the path. Not for hosted services.</remarks>
+    DeleteFiles,
+
+    /// <summary>The machine's links carry 256 KiB per second, and each connection buffers 4 MiB before its writer waits.</summary>
+    /// <remarks>Not for hosted services.</remarks>
+    Bufferbloat,
 }

@@ -28,9 +28,10 @@ internal class MachineFaultPlayer(
             CutFromPeers => Separate([machine]),
             Split => Separate([.. Machines.Where((_, index) => (amount >> index & 1) == 1)]),
             Clog => Separate([machine]) with { Amount = 1 + Math.Abs(amount % ClogMillisecondsMax), IsDetached = true },
+            Bufferbloat => fault with { Others = World.Machines, IsDetached = true },
             Slow => fault with { Amount = 0, IsDetached = true },
             ResetConnections or LoseInFlight or ClockJump or ClockDrift or Starve or FailedDiskCall or SlowDiskCall or DiskFull or DiskStall
-                or WriteError or FailedFlush => fault with { IsDetached = true },
+                or WriteError or FailedFlush or DeleteFiles => fault with { IsDetached = true },
             _ => fault,
         };
 

@@ -92,12 +92,12 @@ internal sealed class RandomFaultDraws(string profile, World world, TimeSpan dur
         }
     }
 
-    private int PeerFor(MachineFaultKind kind) => kind == Partition ? Choose("peer", 100_000) : 0;
+    private int PeerFor(MachineFaultKind kind) => kind is Partition or DeleteFiles ? Choose("peer", 100_000) : 0;
 
     private RandomFaultPlan WithLongOutages(MachineFaultKind[] kinds)
     {
         // To its peers, the three ways to be off are one kind of outage.
-        MachineFaultKind[] lasting = [.. kinds.Where(static kind => kind is not (WriteError or FailedFlush))
+        MachineFaultKind[] lasting = [.. kinds.Where(static kind => kind is not (WriteError or FailedFlush or DeleteFiles))
             .SelectMany(static kind => Enumerable.Repeat(kind, kind is Pause or Suspend or CutOff or Partition ? 3 : 1))
             .Concat(options.Kinds.Where(static kind => kind == Clog))];
         List<MachineFault> faults = [.. AtTimes(kinds)];

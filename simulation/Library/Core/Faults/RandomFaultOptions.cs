@@ -10,12 +10,13 @@ public sealed record RandomFaultOptions
     private static readonly MachineFaultKind[] Defaults =
         [Crash, PowerLoss, Stop, Pause, CutOff, Clog, DiskFull, DiskStall, ReadError, WriteError];
 
-    private static readonly MachineFaultKind[] Supported = [.. Defaults, Partition, Suspend, FailedFlush];
+    private static readonly MachineFaultKind[] Supported =
+        [.. Defaults, Partition, Suspend, FailedFlush, Rollback, DeleteFiles, Bufferbloat];
 
     /// <summary>
     /// The kinds to draw. By default <c>Crash</c>, <c>PowerLoss</c>, <c>Stop</c>, <c>Pause</c>, <c>CutOff</c>, <c>Clog</c>,
-    /// <c>DiskFull</c>, <c>DiskStall</c>, <c>ReadError</c> and <c>WriteError</c>. The list may also have <c>Partition</c>, <c>Suspend</c>
-    /// and <c>FailedFlush</c>.
+    /// <c>DiskFull</c>, <c>DiskStall</c>, <c>ReadError</c> and <c>WriteError</c>. The list may also have <c>Partition</c>, <c>Suspend</c>,
+    /// <c>FailedFlush</c> and <c>Bufferbloat</c>, and <c>Rollback</c> and <c>DeleteFiles</c>, which destroy flushed data.
     /// </summary>
     /// <exception cref="ArgumentException">The list is empty, or has another kind.</exception>
     public IReadOnlyList<MachineFaultKind> Kinds

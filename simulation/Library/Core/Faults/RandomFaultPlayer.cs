@@ -52,6 +52,11 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
     protected override Action Begin(Fault fault, Machine machine)
     {
         Action end = base.Begin(fault, machine);
+        if (fault.Kind == MachineFaultKind.DeleteFiles && machine.Process is { } robbed)
+        {
+            Supervise(robbed);
+        }
+
         if (!FaultKinds.IsDiskError(fault.Kind))
         {
             return end;

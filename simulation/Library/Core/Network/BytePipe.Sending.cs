@@ -5,8 +5,11 @@ namespace SimGraph.Simulation.Network;
 /// <content>The sending side, and the faults injected into it.</content>
 internal sealed partial class BytePipe
 {
+    private const int FlightBytesMax = 64 * 1024;
     private const int SegmentsMax = 8;
     private const int SegmentBytesMax = 16;
+
+    private long _freeAt;
 
     /// <summary>Whether what is sent now arrives at an open end without a fault in its way.</summary>
     public bool IsIntact => !HasObstacle && !_isMute && _receiver.IsOpen;
@@ -140,7 +143,12 @@ internal sealed partial class BytePipe
     {
         _bytes.Write(chunk);
         _network.World.Trace.EmitSend(_sender.Host.Machine, _sender.Id, _sender.IsServer, chunk, _sender.IsPrivate || _receiver.IsPrivate);
-        Launch(FlightKind.Data, chunk.Length, delayTicks);
+
+        // The content of a large buffer arrives gradually.
+        for (int left = chunk.Length; left > 0; left -= FlightBytesMax)
+        {
+            Launch(FlightKind.Data, Math.Min(left, FlightBytesMax), delayTicks);
+        }
     }
 
     private void SendFaulty(ReadOnlySpan<byte> chunk, NetworkFault fault)
@@ -217,7 +225,7 @@ internal sealed partial class BytePipe
 
     private void Launch(FlightKind kind, int length, long delayTicks)
     {
-        _lastArrival = Math.Max(_lastArrival, _link.ArrivalOf(length) + delayTicks);
+        _lastArrival = Math.Max(_lastArrival, _link.ArrivalOf(length, ref _freeAt) + delayTicks);
         _link.NoteDelay(_lastArrival - _scheduler.NowTicks, _lastArrival);
         NoteObstacle();
         _flights.Add(new Flight(kind, length, _lastArrival, _scheduler.CurrentCause));

@@ -43,7 +43,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         _link = link;
         _sender = sender;
         _receiver = receiver;
-        _bytes = new ByteRing(network.Options.WindowBytes, network.Buffers);
+        _bytes = new ByteRing(network.Buffers);
         _powerLosses = sender.Host.PowerLosses;
     }
 
@@ -56,7 +56,7 @@ internal sealed partial class BytePipe : ScheduledEvent
     public bool HasRoom => Room > 0;
 
     /// <summary>The number of bytes that the next send accepts.</summary>
-    public int Room => _isBroken ? int.MaxValue : _bytes.Free - _creditWithheld;
+    public int Room => _isBroken ? int.MaxValue : Math.Max(0, _link.WindowBytes - _bytes.Count - _creditWithheld);
 
     /// <summary>True while something that was sent has not arrived.</summary>
     public bool IsInTransit => _flights.Count > 0;

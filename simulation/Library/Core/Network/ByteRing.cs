@@ -2,19 +2,16 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>A queue of bytes that grows up to a limit and copies in bulk. It holds a pooled buffer only while it has bytes.</summary>
-internal sealed class ByteRing(int capacityMax, BufferPool pool)
+/// <summary>A queue of bytes that grows as needed and copies in bulk. It holds a pooled buffer only while it has bytes.</summary>
+internal sealed class ByteRing(BufferPool pool)
 {
     private byte[] _bytes = [];
     private int _start;
 
     public int Count { get; private set; }
 
-    public int Free => capacityMax - Count;
-
     public void Write(ReadOnlySpan<byte> source)
     {
-        Invariant.Check(source.Length <= Free, "a pipe holds no more than its window");
         if (Count + source.Length > _bytes.Length)
         {
             Grow(Count + source.Length);

@@ -8,6 +8,8 @@ namespace SimGraph.Simulation.Network;
 /// </summary>
 internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, NetworkHost to)
 {
+    // The default limit of a send buffer on Linux (tcp_wmem).
+    private const int BloatedBytes = 4 << 20;
     private const int DrawBits = 20;
     private const uint DrawBound = 1 << DrawBits;
 
@@ -20,12 +22,18 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
     private long _slowUntil;
     private long _slowBytesPerSecond;
     private long _freeAt;
+    private bool _isBloated;
 
     public NetworkHost From => from;
 
     public NetworkHost To => to;
 
     public bool IsCut => _isCut || ((from.IsIsolated || to.IsIsolated) && from != to);
+
+    /// <summary>How many bytes of one connection may be in transit or unread now.</summary>
+    public int WindowBytes => IsBloated ? Math.Max(BloatedBytes, network.Options.WindowBytes) : network.Options.WindowBytes;
+
+    private bool IsBloated => _isBloated && network.World.Scheduler.NowTicks < _slowUntil;
 
     /// <summary>Names the current fault; null if there is none.</summary>
     public string? Fault => IsCut ? "cut" : network.World.Scheduler.NowTicks < Math.Max(_clogUntil, _slowUntil) ? "slow" : null;
@@ -72,16 +80,21 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
         _clogUntil = until;
     }
 
-    /// <summary>Limits the bandwidth until the given time.</summary>
-    public void Slow(long bytesPerSecond, long until)
+    /// <summary>Limits the bandwidth until the given time, and with <paramref name="isBloated"/> enlarges the buffers.</summary>
+    public void Slow(long bytesPerSecond, long until, bool isBloated = false)
     {
+        _isBloated = isBloated;
         _slowBytesPerSecond = bytesPerSecond;
         _slowUntil = until;
     }
 
     /// <summary>Returns the arrival time of bytes that are sent now.</summary>
-    public long ArrivalOf(int bytes)
+    public long ArrivalOf(int bytes) => ArrivalOf(bytes, ref _freeAt);
+
+    /// <summary>The same for bytes of a connection, which wait only for each other while it has a large buffer of its own.</summary>
+    public long ArrivalOf(int bytes, ref long connectionFreeAt)
     {
+        ref long freeAt = ref IsBloated ? ref connectionFreeAt : ref _freeAt;
         long now = network.World.Scheduler.NowTicks;
         NetworkOptions options = network.Options;
         long bandwidth = now < _slowUntil ? _slowBytesPerSecond : options.BandwidthBytesPerSecond;
@@ -89,8 +102,8 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
         if (bandwidth > 0)
         {
             // The link transmits sequentially, so earlier data goes first.
-            departure = Math.Max(now, _freeAt) + (bytes * TimeSpan.TicksPerSecond / bandwidth);
-            _freeAt = departure;
+            departure = Math.Max(now, freeAt) + (bytes * TimeSpan.TicksPerSecond / bandwidth);
+            freeAt = departure;
         }
 
         if (from == to)

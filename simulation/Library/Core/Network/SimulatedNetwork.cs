@@ -102,12 +102,22 @@ public sealed class SimulatedNetwork : MachineDevice
     }
 
     /// <summary>Limits the bandwidth between two machines, in each direction, for a time.</summary>
-    public void Slow(Machine first, Machine second, long bytesPerSecond, TimeSpan duration)
+    public void Slow(Machine first, Machine second, long bytesPerSecond, TimeSpan duration) =>
+        Slow(first, second, bytesPerSecond, duration, isBloated: false);
+
+    /// <summary>
+    /// Limits the bandwidth of each connection instead, and lets it buffer 4 MiB, as in front of a tunnel or a relay. Writes then
+    /// return long before their bytes arrive, and whatever follows them on the connection is late.
+    /// </summary>
+    public void Bloat(Machine first, Machine second, long bytesPerSecond, TimeSpan duration) =>
+        Slow(first, second, bytesPerSecond, duration, isBloated: true);
+
+    private void Slow(Machine first, Machine second, long bytesPerSecond, TimeSpan duration, bool isBloated)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(bytesPerSecond, 1);
         long until = World.Scheduler.NowTicks + duration.Ticks;
-        LinkBetween(first, second).Slow(bytesPerSecond, until);
-        LinkBetween(second, first).Slow(bytesPerSecond, until);
+        LinkBetween(first, second).Slow(bytesPerSecond, until, isBloated);
+        LinkBetween(second, first).Slow(bytesPerSecond, until, isBloated);
         Faults.Count(NetworkFault.SlowLink, first, second.Index, second);
     }
 

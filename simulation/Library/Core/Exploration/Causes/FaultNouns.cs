@@ -42,6 +42,8 @@ internal static partial class FaultNouns
         "disk.full" or "DiskFull" => "full disk",
         "disk.bit-rot" => "corrupted block",
         "disk.misdirected-write" => "misdirected write",
+        "disk.rollback" => "older copy of the disk",
+        "disk.deleted" or "DeleteFiles" => "deleted file",
         "disk.stall" => "disk stall",
         "disk.ignored-flush" => "ignored flush",
         "machine.starvation" or "machine.starvation.reads" or "Starve" => "starved task",

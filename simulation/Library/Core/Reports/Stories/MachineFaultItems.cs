@@ -71,6 +71,8 @@ internal sealed partial class MachineFaultItems(IReadOnlyList<TraceRecord> event
         ("disk.stall", "") => "has a stalled disk",
         ("disk.stall", var file) => $"waits for a stalled disk at {file}",
         ("disk.ignored-flush", var file) => $"flushes {file}, but the disk ignores it",
+        ("disk.rollback", var folder) => $"gets an older copy of {(folder.Length > 0 ? folder : "its disk")}",
+        ("disk.deleted", var file) => $"loses {file}, which someone else deletes",
         ("disk.loss", _) => words[^1],
         _ => string.Join(' ', words),
     };
