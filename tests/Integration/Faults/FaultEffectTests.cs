@@ -83,7 +83,7 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
     private static bool IsRefused(MachineFaultKind kind, FaultWay way) => kind switch
     {
         Clone => true,
-        Starve => !IsLibrary(way),
+        Starve or Rollback or DeleteFiles or Bufferbloat => !IsLibrary(way),
         StartTwice or StatError or DeadAddress or OutputStall => IsLibrary(way),
         Upgrade => IsLibrary(way) || way == FaultWay.AddedMachines,
         FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting => way == FaultWay.ScriptStep,
@@ -99,6 +99,9 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
         StopOnHungDisk => "once a:slow-stop, once a:start",
         StopWhileStarting => "lasting m:refused, once a:stop, twice a:start",
         Wipe => "missing a:alive, once a:start, once a:empty",
+        Rollback => "once a:start, never a:stop, never a:empty, never m:unreachable",
+        DeleteFiles => "never a:start",
+        Bufferbloat => "never b:unreachable, never b:reset",
         StartTwice => "once a-copy1:locked, once a:start",
         Upgrade => "once a:stop, once a:upgraded",
         Pause => "lasting m:timeout, missing a:alive, never a:start, never a:late-timer",

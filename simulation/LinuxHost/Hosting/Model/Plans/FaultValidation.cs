@@ -38,7 +38,7 @@ internal static class FaultValidation
     /// <summary>Returns the problem of a fault that a user has written, or null.</summary>
     public static string? ErrorOf(HostedSystem system, HostedFault fault) => fault switch
     {
-        { Kind: { } kind } when kind is Clone or Starve || !Enum.IsDefined(kind) => ErrorOf(kind),
+        { Kind: { } kind } when FaultKinds.IsOnlyForScenarios(kind) || !Enum.IsDefined(kind) => ErrorOf(kind),
         { Kind: Upgrade } when system.Rules.ListsMachines => "the fault upgrade is not supported for added machines, which have one build",
         { Skip: < 0 } => "it skips a negative number of events",
         { Duration.Ticks: < 0 } => "its duration is negative",
