@@ -40,11 +40,18 @@ internal static partial class ReplicationLog
             + "reached it, its vote counts only if all voters agree. If a voter is gone for good, see --accept-cut-log")]
     public static partial void VoteIsUncertain(ILogger logger, NodeId node, ulong term);
 
-    [LoggerMessage(
-        EventId = 5012,
-        Level = LogLevel.Information,
-        Message = "Node {Node} has an empty data folder. If no cluster exists yet, it starts when the nodes {Founders} are running")]
-    public static partial void FolderIsEmpty(ILogger logger, NodeId node, IEnumerable<NodeId> founders);
+    [LoggerMessage(EventId = 5012, Level = LogLevel.Information,
+        Message = "Node {Node} has an empty data folder, and waits for its cluster. To create a new cluster, run once: "
+            + "simgraph-server init --from {Address}")]
+    public static partial void FolderIsEmpty(ILogger logger, NodeId node, NetworkAddress address);
+
+    [LoggerMessage(EventId = 5013, Level = LogLevel.Error,
+        Message = "Node {Node} has lost acknowledged entries up to term {Term}: its folder is an older copy, or its disk ignores flushes. "
+            + "Until a leader has restored them, its vote counts only if all voters agree")]
+    public static partial void LossNoticed(ILogger logger, NodeId node, ulong term);
+
+    [LoggerMessage(EventId = 5014, Level = LogLevel.Error, Message = "The newest writes could not be saved in the state either")]
+    public static partial void StateNotSaved(ILogger logger, Exception exception);
 
     [LoggerMessage(EventId = 5010, Level = LogLevel.Warning,
         Message = "Node {Node} votes as usual because of --accept-cut-log, although it may have lost its last entries of term {Term}")]

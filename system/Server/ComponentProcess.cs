@@ -28,9 +28,11 @@ internal static class ComponentProcess
             ServerLog.UnknownVariable(logger, variable);
         }
 
+        HungDiskAlert? alert = null;
         try
         {
             var disk = new FileSystemDisk(dataDirectory);
+            await using HungDiskAlert watching = alert = new HungDiskAlert(disk, TimeProvider.System, logger);
             await serve(logging, disk, Task.WhenAny(signals.First, disk.SizeLimitReached));
             return disk.SizeLimitReached.IsCompleted ? throw await disk.SizeLimitReached : await signals.First;
         }
@@ -38,7 +40,8 @@ internal static class ComponentProcess
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            await ExitMessage.WriteAsync($"{exception.GetType().Name}: {exception.Message}");
+            string cause = alert?.Hang is { } hang ? $"{hang}; " : string.Empty;
+            await ExitMessage.WriteAsync($"{cause}{exception.GetType().Name}: {exception.Message}");
             return ExitCodes.Failed;
         }
     }

@@ -33,7 +33,7 @@ internal sealed class RestoreCommand : Command
     };
 
     public RestoreCommand()
-        : base("restore", "Make the data folders of a new cluster's nodes from a backup.")
+        : base("restore", "Make the data folders of a new cluster's nodes from a backup. That cluster needs no 'init'.")
     {
         Options.Add(_folder);
         Options.Add(_data);

@@ -36,6 +36,9 @@ internal static partial class ServerLog
         Message = "The node's port needs no token: remove --open-node-port as soon as all members have the key, and all clients a token")]
     public static partial void NodePortOpen(ILogger logger);
 
+    [LoggerMessage(EventId = 7011, Level = LogLevel.Warning, Message = "Check the device, because {Hang}")]
+    public static partial void DiskHangs(ILogger logger, string hang);
+
     [LoggerMessage(EventId = 7010, Level = LogLevel.Information,
         Message = "The forwarding port at {Address} stays closed; --publish-writes opens it")]
     public static partial void ForwardingClosed(ILogger logger, NetworkAddress address);

@@ -29,7 +29,7 @@ internal sealed class ServerRootCommand
     {
         Description = "A voter of a new cluster as ID=HOST:PORT, this node included. Repeat it for each voter, the same on every node. "
             + "With "
-            + "discovery, ID alone is enough. Leave it out for a node that is to be added to a running cluster.",
+            + "discovery, ID alone is enough. The command 'init' then creates the cluster. Leave it out for a node that is to be added.",
     };
 
     private readonly Option<string?> _advertise = new("--advertise")
@@ -48,7 +48,7 @@ internal sealed class ServerRootCommand
     {
         HelpName = "term",
         Description = "Vote as usual, although the node warns that it may have lost its last entries of this term. Use it only if a voter "
-            + "is gone for good: if the disk has damaged those entries, acknowledged writes may be lost.",
+            + "is gone for good, or if a sole voter names it when it refuses to start: acknowledged writes may be lost.",
     };
 
     private readonly Option<string[]> _dial = new("--dial")
@@ -100,6 +100,7 @@ internal sealed class ServerRootCommand
         _process = new ProcessArguments(configuration);
         _process.AddTo(Root);
         Root.SetAction(RunAsync);
+        Root.Subcommands.Add(new InitCommand());
         Root.Subcommands.Add(new MemberCommand());
         Root.Subcommands.Add(new ReadReplicaCommand(configuration));
         Root.Subcommands.Add(new ImportCommand());

@@ -93,6 +93,7 @@ def main(server: list[str]) -> None:
         options = ["--id", "1", "--member", f"1={member}", "--http", http, "--data", f"{folder}/data"]
         with subprocess.Popen([*server, *options], stdout=subprocess.DEVNULL) as process:
             try:
+                subprocess.run([*server, "init", "--from", member], check=True)
                 compare(load(Path(folder), server, member, choose), http, process.pid, choose)
             finally:
                 process.terminate()

@@ -107,7 +107,7 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
     {
         State = State with { Life = MemberLife.Starting, Role = ConsensusRole.Follower, Leader = 0 };
         IPlatform platform = links is null ? machine : new FencedPlatform(machine, links, () => HasCrashed);
-        _node = new ReplicaNode(platform, options, Changes is null ? this : new ChangeTap(Changes, this));
+        _node = new ReplicaNode(platform, options, Changes is null ? this : new ChangeTap(Changes, this)).TellToFound();
         return _node.StartAsync(CancellationToken.None);
     }
 

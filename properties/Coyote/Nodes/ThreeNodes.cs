@@ -132,7 +132,7 @@ internal sealed class ThreeNodes
 
     /// <summary>
     /// Starts the stopped nodes again, and checks their graphs. Any majority must have every acknowledged write. But before the first
-    /// write, or until it knows the folders of its members, the rules for founders may keep it from electing a leader alone.
+    /// write, or until it knows the folders of its members, the rules for empty folders may keep it from electing a leader alone.
     /// </summary>
     internal Task CheckRecoveryAsync() => Driver.WithoutPreemptionAsync(async () =>
     {

@@ -194,7 +194,8 @@ public sealed class ReplicaScenarios
             ImmutableSortedDictionary<NodeId, NetworkAddress> addresses = Enumerable.Range(1, members)
                 .ToImmutableSortedDictionary(id => new NodeId(id), id => new NetworkAddress($"node{id}", 1));
             _nodes = [.. Enumerable.Range(1, members + joiners).Select(
-                id => new ReplicaNode(_site.AddMachine($"node{id}"), Options(new NodeId(id), id <= members ? addresses : NoPeers), this))];
+                id => new ReplicaNode(_site.AddMachine($"node{id}"), Options(new NodeId(id), id <= members ? addresses : NoPeers), this)
+                    .TellToFound())];
             _administrator = new ClusterAdministrator(_site.AddMachine("operator"), new ClientOptions
             {
                 Addresses = [new NetworkAddress("node1", 1)],

@@ -185,7 +185,7 @@ public sealed class UserScenarios
                 ForwardersMax = 1,
                 StopLimit = Long,
             });
-            _node = new ReplicaNode(machine, Options, _publisher.Tap());
+            _node = new ReplicaNode(machine, Options, _publisher.Tap()).TellToFound();
         }
 
         internal static ClientOptions Client => new()

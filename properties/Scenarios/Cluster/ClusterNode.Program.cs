@@ -22,7 +22,7 @@ internal sealed partial class ClusterNode
         MemberComponent[] components = [.. _cluster.Workloads.SelectMany(workload => workload.CreateComponents(this, platform))];
         IReplicaObserver tapped = components.Aggregate((IReplicaObserver)observer, static (inner, component) => component.Tap(inner));
         Office = new StableLeader(this, _cluster, ReplicaTrace.Around(Machine, _cuts.Watch(_options, tapped)));
-        var replica = new ReplicaNode(platform, _options, Office);
+        var replica = new ReplicaNode(platform, _options, Office).TellToFound(_cluster.Founded);
         Replica = replica;
         var inspector = new TaskScope(platform.Tasks, "inspector");
         _inspectionWanted = new AsyncSignal();

@@ -46,6 +46,8 @@ internal static class ClusterProbes
     [
         ServedByMajority,
         Workloads.Damage.FileDamage.DamagedProbe,
+        Workloads.Damage.FileDamage.DeletedProbe,
+        Workloads.Damage.FolderRollback.NoticedProbe,
         "raft.term-begun-after-cut",
         Checkers.MajorityProgress.CaughtUpWithoutWrites,
         Checkers.MajorityProgress.CaughtUpDuringWrites,

@@ -25,7 +25,7 @@ internal static class Exemptions
 
     public static Exemption AbsentFounder { get; } = new(
         "absent-founder",
-        "An empty folder may be a wiped one. So a new cluster needs its required founders, and a late one counts once it has joined.");
+        "An empty folder may be a wiped one. So a founder that the first entry does not record counts only once it has joined.");
 
     public static Exemption CutLogAccepted { get; } = new(
         "cut-log-accepted", "If a voter is gone for good, the operator restarts a node with a torn log with --accept-cut-log.");

@@ -50,6 +50,7 @@ internal static class ProbeDescriptions
         "raft.leader-removed-itself" => "a leader removes itself",
         "raft.leader-stepped-down-without-quorum" => "a leader steps down without a quorum",
         "raft.lease-expired" => "a read finds the leader's lease expired",
+        "raft.loss-noticed" => "a node notices that it has lost acknowledged entries",
         "raft.membership-rolled-back" => "a membership change is rolled back",
         "raft.message-for-another-folder" => "a node gets a message for the one that it has replaced",
         "raft.message-of-another-incarnation" => "a message comes from a member with another disk",

@@ -12,8 +12,9 @@ internal static class Restrictions
     public static Exemption TimedHandover { get; } = New(
         "timed-handover", "A handover must be faster than an election. No system can promise that under other faults or load.");
 
-    public static Exemption WipedFounders { get; } = New(
-        "wiped-founders", "If most of the first members have empty folders, and no other node reaches them, they look like a new cluster.");
+    public static Exemption UnnoticedRollback { get; } = New(
+        "unnoticed-rollback",
+        "Until a node on an older copy has noticed its loss or caught up, those that lack the entries stay off. Nobody else could tell.");
 
     public static Exemption UnrecordedFolder { get; } = New(
         "unrecorded-folder",

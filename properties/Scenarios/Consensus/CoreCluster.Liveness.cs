@@ -132,12 +132,14 @@ internal sealed partial class CoreCluster
 
         votes = votes == core.Membership.Voters.Length ? votes : fullVotes;
         bool foldersAllow = PossibleElections.FoldersAllow(
-            Nodes, core.Membership, isFounded: core.CommitIndex > 0, node => Reaches(candidate, node) && WouldVote(node, core.Last),
+            Nodes, core.Membership, mayCampaign: core.Last.Index > 0 || core.IsToldToFound,
+            node => Reaches(candidate, node) && WouldVote(node, core.Last),
             node => Network.Connects(candidate.Id.Value - 1, node.Id.Value - 1));
 
         // A node campaigns until it knows that its removal is committed.
-        return foldersAllow && votes > core.Membership.Voters.Length / 2 && (IsVoterIn(core.Membership)
-            || (core.MembershipIndex > core.CommitIndex && IsVoterIn(Checker.MembershipAt(core.MembershipIndex - 1))));
+        return foldersAllow && candidate.Cut.Term <= core.Last.Term && votes > core.Membership.Voters.Length / 2
+            && (IsVoterIn(core.Membership)
+                || (core.MembershipIndex > core.CommitIndex && IsVoterIn(Checker.MembershipAt(core.MembershipIndex - 1))));
 
         bool IsVoterIn(Membership? members) => members?.IsVoter(candidate.Id) is true && candidate.Is(members.Find(candidate.Id));
     }

@@ -16,6 +16,15 @@ internal sealed partial class CoreCluster
     public CoreNode? WithoutDisk(Membership membership) =>
         Array.Find(Nodes, node => membership.Find(node.Id) is { } member && !node.Is(member));
 
+    /// <summary>The operator repeats the order to found the cluster at every node, until the first entry is committed.</summary>
+    private void OrderFounding()
+    {
+        foreach (CoreNode node in _folders > 0 ? Nodes : [])
+        {
+            node.Core?.IsToldToFound = Checker.CommittedIndex == 0;
+        }
+    }
+
     /// <summary>Tells a node what its handshakes would show.</summary>
     private void ShowEmptyFolders(int slot)
     {
@@ -99,15 +108,8 @@ internal sealed partial class CoreCluster
 
         int keeping = leader.Membership.Voters.Count(voter => voter.Id != victim.Id && Nodes[voter.Id.Value - 1].Is(voter));
         return !Restrictions.LastCopy.AppliesIf(keeping <= leader.Membership.Voters.Length / 2, World)
-            && !Restrictions.UnrecordedFolder.AppliesIf(member.Incarnation == 0, World)
-            && !Restrictions.WipedFounders.AppliesIf(WipesFirstMajority(victim), World);
+            && !Restrictions.UnrecordedFolder.AppliesIf(member.Incarnation == 0, World);
     }
-
-    /// <summary>Whether most voters would be wiped in a membership that cannot tell wiped folders from new ones.</summary>
-    private bool WipesFirstMajority(CoreNode victim) => Nodes.Select(static node => node.Recoverable().Membership)
-        .Where(static members => members.Voters.Any(static voter => voter.Incarnation == 0)).Append(_options[0].Members)
-        .Select(static members => members.Voters)
-        .Any(voters => voters.Count(voter => voter.Id == victim.Id || Nodes[voter.Id.Value - 1].IsWiped) > voters.Length / 2);
 
     private bool LoseDisk(CoreStep step)
     {

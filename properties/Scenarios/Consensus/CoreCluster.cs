@@ -94,6 +94,7 @@ internal sealed partial class CoreCluster
         Played?.Add(step);
         _counts[(int)step.Kind]++;
         _trace?.Acting = step.Nodes.Count == 1 ? Nodes[step.Nodes.First].Id : null;
+        OrderFounding();
         if (TryPlay(step))
         {
             HasDelayed |= step.Turns != CoreStep.UntilQuiet;
@@ -165,6 +166,7 @@ internal sealed partial class CoreCluster
 
         Nodes[slot].Start(_options[slot], _jitters[slot], _probes);
         Nodes[slot].Office = new OfficePromises(_options[slot]);
+        OrderFounding();
         _trace?.Start(Nodes[slot]);
         Checker.OnStep(Nodes[slot]);
         return true;

@@ -48,6 +48,14 @@ internal sealed class FollowerPromises
             OnResponse(core, request, outbox[i]);
         }
 
+        // No folder returns to an older copy here, so a node that notices a loss has acknowledged what was not durable.
+        if (request.Kind == MessageKind.Heartbeat && core.Term > Math.Max(term, request.Term))
+        {
+            _broken ??= new BrokenPromise(
+                "lost acknowledged entries", $"lacks the committed entry of \"{RaftText.Of(request)}\" of n{request.From}",
+                "a follower acknowledges only durable entries, and a leader calls an entry committed only if the follower holds it.");
+        }
+
         // A leader that hands over has given up its lease.
         if (request.Kind == MessageKind.TimeoutNow && request.Term >= term && core.Role == ConsensusRole.Candidate)
         {

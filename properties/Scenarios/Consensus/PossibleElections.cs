@@ -33,7 +33,7 @@ internal sealed class PossibleElections
             supporters &= isUnanimous ? supporters : withFullVote;
             var candidate = new Winner(nodes[i], membership, supporters);
             if (candidate.WinsWith(supporters)
-                && FoldersAllow(nodes, membership, last.Index > 0, candidate.IsSupportedBy, static _ => true))
+                && FoldersAllow(nodes, membership, mayCampaign: last.Index > 0, candidate.IsSupportedBy, static _ => true))
             {
                 _winners.Add(candidate);
             }
@@ -41,11 +41,11 @@ internal sealed class PossibleElections
     }
 
     /// <summary>
-    /// The rules for empty folders: a new cluster needs the majority with the lowest ids, and a voter without a recorded folder counts only
-    /// if all voters agree. A candidate need not wait for a voter that it has seen on a wiped disk.
+    /// The rules for empty folders: one campaigns only on an order, which no restart repeats, and a voter without a recorded folder counts
+    /// only if all voters agree. A candidate need not wait for a voter that it has seen on a wiped disk.
     /// </summary>
     public static bool FoldersAllow(
-        CoreNode[] nodes, Membership membership, bool isFounded, Func<CoreNode, bool> grants, Func<CoreNode, bool> isSeen)
+        CoreNode[] nodes, Membership membership, bool mayCampaign, Func<CoreNode, bool> grants, Func<CoreNode, bool> isSeen)
     {
         if (nodes[0].Folder == 0)
         {
@@ -53,9 +53,8 @@ internal sealed class PossibleElections
         }
 
         int quorum = (membership.Voters.Length / 2) + 1;
-        bool hasFounders = isFounded || membership.Voters.Take(quorum).All(IsAccountedFor);
         bool hasRecordedQuorum = membership.Voters.Count(voter => voter.Incarnation != 0 && grants(NodeOf(voter))) >= quorum;
-        return hasFounders && (!membership.Cluster.IsKnown || hasRecordedQuorum || membership.Voters.All(IsAccountedFor));
+        return mayCampaign && (!membership.Cluster.IsKnown || hasRecordedQuorum || membership.Voters.All(IsAccountedFor));
 
         CoreNode NodeOf(Member voter) => nodes[voter.Id.Value - 1];
 

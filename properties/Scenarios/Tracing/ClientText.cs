@@ -45,6 +45,7 @@ internal static class ClientText
     private static string Of(AdministrationRequest request) => request.Kind switch
     {
         AdministrationKind.Describe => "describe the membership",
+        AdministrationKind.Found => "found a cluster",
         AdministrationKind.AddLearner => Invariant($"add n{request.Node} as a learner"),
         AdministrationKind.Promote => Invariant($"promote n{request.Node}"),
         AdministrationKind.Remove => Invariant($"remove n{request.Node}"),

@@ -41,7 +41,28 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private IEnumerable<int> Ids => Enumerable.Range(1, nodes);
 
-    public HostedScript[] Of(IncidentKind incident) => incident switch
+    /// <summary>Each incident begins when the operator has founded the cluster.</summary>
+    public HostedScript[] Of(IncidentKind incident)
+    {
+        HostedScript[] scripts = ScriptsOf(incident);
+        return Array.Find(scripts, static script => script.Phase == ScriptPhase.Incident) is not { } steps ? [Incident(Found()), .. scripts]
+            : [.. scripts.Select(script => script == steps ? Incident([Found(), .. script.Steps]) : script)];
+    }
+
+    /// <summary>The first node compacts its log alone, sends snapshots to the others, and stops as the leader under load.</summary>
+    public HostedScript[] Growth() =>
+    [
+        Incident(
+        [
+            Found(), Wait(SettleSeconds / 2), .. Ids.Skip(1).Select(Add), Job("backup --folder /backup"), Wait(SettleSeconds / 2),
+            Stop(_names[0]), Wait(SettleSeconds / 2), Inject(DeadAddress, _last), Start(_names[0]), Wait(2), Heal(_last),
+
+            // No disk has had a fault yet, so no audit log may have failed.
+            .. _names.Select(name => Ready($"https://{name}")),
+        ]),
+    ];
+
+    private HostedScript[] ScriptsOf(IncidentKind incident) => incident switch
     {
         IncidentKind.Membership => Membership(),
         IncidentKind.WipedDisk => WipedDisk(),
@@ -54,19 +75,6 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         IncidentKind.LargeCommands => LargeCommands(),
         _ => throw new ArgumentOutOfRangeException(nameof(incident), incident, "not an incident"),
     };
-
-    /// <summary>The first node compacts its log alone, sends snapshots to the others, and stops as the leader under load.</summary>
-    public HostedScript[] Growth() =>
-    [
-        Incident(
-        [
-            Wait(SettleSeconds / 2), .. Ids.Skip(1).Select(Add), Job("backup --folder /backup"), Wait(SettleSeconds / 2),
-            Stop(_names[0]), Wait(SettleSeconds / 2), Inject(DeadAddress, _last), Start(_names[0]), Wait(2), Heal(_last),
-
-            // No disk has had a fault yet, so no audit log may have failed.
-            .. _names.Select(name => Ready($"https://{name}")),
-        ]),
-    ];
 
     private HostedScript[] Membership() =>
     [
@@ -97,7 +105,9 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private HostedScript[] StaleFolder() =>
     [
-        Setup(new(StepAction.Start, _names), LastIsReady(), Wait(SettleSeconds), Stop(_last), Inject(Wipe, _names[..^1])),
+        Setup(
+            new(StepAction.Start, _names), Found(), LastIsReady(), Wait(SettleSeconds), Stop(_last), Inject(Wipe, _names[..^1]),
+            new(StepAction.Start, _names[..^1]), Found(), Inject(Crash, _names[..^1])),
         Incident(Wait(SettleSeconds), Unready($"https://{_last}"), Inject(Wipe, _last), Start(_last, programs.Node(nodes, founders: 0))),
         ReplaceLast(),
     ];
@@ -125,7 +135,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
     private HostedScript[] WrongStarts() =>
     [
         Setup(
-            Start(Single), Wait(SettleSeconds),
+            Start(Single), FoundSingle(), Wait(SettleSeconds),
             Refused(SingleNode(id: 2)), Refused(SingleNode(cluster: "third")),
             Inject(StatError, Single), Refused(SingleNode()), Heal(Single),
 
@@ -138,7 +148,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
     private HostedScript[] BadClients() =>
     [
         Setup(
-            Start(Single), Wait(SettleSeconds),
+            Start(Single), FoundSingle(), Wait(SettleSeconds),
             Check("graph-http", Single), Check("graph-stall", Single, $"{PublishPort}", string.Empty),
             Start(Probe, programs.Client("graph-stall", Single, "80", "GET /cou")), Wait(1), Stop(Single),
             Inject(OutputStall, Single), Start(Single, SingleNode(more: ["--config", programs.RequestLog])), Wait(SettleSeconds),
@@ -163,7 +173,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private HostedScript[] LargeCommands() =>
     [
-        Setup(Start(Single), Wait(SettleSeconds), Check("graph-large", Single, $"{NodePort}", SingleCluster), Inject(Wipe, Single)),
+        Setup(Start(Single), FoundSingle(), Check("graph-large", Single, $"{NodePort}", SingleCluster), Inject(Wipe, Single)),
         Backup(),
     ];
 
@@ -209,6 +219,11 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         IEnumerable<string> sources = (port == NodePort ? _names[..1] : _names).Select(name => $"--from {name}:{port}");
         return new(StepAction.Run, Operator) { Program = programs.TlsServer($"{arguments} {string.Join(' ', sources)}"), Repeats = true };
     }
+
+    private HostedStep Found() => Job("init");
+
+    private HostedStep FoundSingle() =>
+        new(StepAction.Run, Operator) { Program = programs.Server($"init --from {Single}:{NodePort} --cluster {SingleCluster}") };
 
     private HostedStep Add(int id) => Job($"member add --id {id} --address {NameOf(id)}:{NodePort} --promote");
 

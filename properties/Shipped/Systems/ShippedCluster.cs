@@ -52,7 +52,9 @@ public sealed class ShippedCluster(string checkout, string configuration)
             OutageMax = TimeSpan.FromSeconds(6),
             PowerLoss = PowerLossPolicy.Chosen,
             HistoryModel = "register",
-            ForbiddenOutput = [nameof(InvariantViolationException), nameof(NullReferenceException)],
+
+            // No folder returns to an older copy here, so a node that repairs a loss has acknowledged what was not durable.
+            ForbiddenOutput = [nameof(InvariantViolationException), nameof(NullReferenceException), "has lost acknowledged entries"],
             Environment = _programs.Variables,
         };
     }

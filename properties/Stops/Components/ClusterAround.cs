@@ -77,7 +77,7 @@ internal static class ClusterAround
         lab.BootPeer($"n{options.Self.Value}", async (platform, stop) =>
         {
             CommittedPublisher? publisher = publishing is null ? null : new CommittedPublisher(platform, publishing);
-            var node = new ReplicaNode(platform, options, publisher?.Tap());
+            var node = new ReplicaNode(platform, options, publisher?.Tap()).TellToFound(CancellationToken.None);
             try
             {
                 await platform.Clock.DelayAsync(after, stop);

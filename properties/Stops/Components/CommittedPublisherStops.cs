@@ -59,7 +59,7 @@ internal sealed class CommittedPublisherStops : DatabaseSubject
             }
 
             _publisher = new CommittedPublisher(platform, options);
-            _node = new ReplicaNode(platform, ClusterAround.Options(1, 1), _publisher.Tap());
+            _node = new ReplicaNode(platform, ClusterAround.Options(1, 1), _publisher.Tap()).TellToFound();
         }
 
         public override string State => _publisher.Status.Replicas.Count > 0 ? "followed" : "publishing";

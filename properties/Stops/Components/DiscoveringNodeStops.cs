@@ -32,7 +32,8 @@ internal sealed class DiscoveringNodeStops : DatabaseSubject
         return Task.CompletedTask;
     }
 
-    public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(lab, new ReplicaNode(platform, Options(1)));
+    public override StopComponent Create(StopLab lab, IPlatform platform) =>
+        new Component(lab, new ReplicaNode(platform, Options(1)).TellToFound());
 
     private static ReplicaOptions Options(int node) => ClusterAround.Options(node, founders: 0) with
     {

@@ -26,7 +26,6 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
     private const int StateBytesPerSecond = 40_000;
     private static readonly TimeSpan Late = TimeSpan.FromSeconds(1.6);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(30);
-    private static readonly NodeId LastFounder = new(4);
     private ReplicaNode? _latecomer;
 
     private enum Situation
@@ -88,8 +87,8 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
                 BootCallers(lab, 1);
                 break;
             case Situation.TakingState:
-                ClusterAround.BootNode(lab, AsLastFounder(ClusterAround.Options(2, 3)));
-                ClusterAround.BootNode(lab, AsLastFounder(ClusterAround.Options(3, 3)));
+                ClusterAround.BootNode(lab, ClusterAround.Options(2, 3));
+                ClusterAround.BootNode(lab, ClusterAround.Options(3, 3));
                 ClusterAround.BootWriter(lab, "c1", 3, 4000, Think);
                 await lab.DelayAsync(Late);
                 lab.World.Network.Slow(lab.Machine, lab.Peers[0], StateBytesPerSecond, TimeSpan.FromHours(1));
@@ -129,11 +128,6 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
             options = options with { Priorities = ImmutableSortedDictionary<NodeId, byte>.Empty.Add(new NodeId(1), 9) };
         }
 
-        if (situation == Situation.TakingState)
-        {
-            options = AsLastFounder(options) with { Self = LastFounder };
-        }
-
         if (lags)
         {
             LsmOptions uncached = options.State.Tree with { MemtableBytes = 1 << 10, BlockCacheBytes = 0 };
@@ -146,14 +140,10 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
         }
 
         var state = new ObservedState();
-        return new Component(this, lab, platform, new ReplicaNode(platform, options, state), state);
+        return new Component(this, lab, platform, new ReplicaNode(platform, options, state).TellToFound(), state);
     }
 
     private static Situation SituationOf(StopLab lab) => Situations[lab.Plan.Variant % Situations.Length];
-
-    // A cluster is not created without the founders with the lowest ids, so the node that comes late needs the highest.
-    private static ReplicaOptions AsLastFounder(ReplicaOptions options) =>
-        options with { Members = options.Members.Remove(new NodeId(1)).Add(LastFounder, ClusterAround.AddressOf(1)) };
 
     // Each kind of call waits in another queue of the node.
     private static void BootCallers(StopLab lab, int members)

@@ -6,6 +6,9 @@
 //     "uncertain", and counts only in a unanimous election. Unless a majority is damaged, some voter still holds each committed entry, and
 //     refuses a candidate without it. So a cluster recovers by itself even if a power loss tears the logs of all nodes.
 //
+// A node whose folder has returned to an older copy learns that from a heartbeat, which calls an entry committed that the node has
+// acknowledged and no longer holds. That counts as a cut in the leader's term.
+//
 // docs/database/consensus.md has the argument.
 
 using SimGraph.Storage.Log;
@@ -16,6 +19,7 @@ public sealed partial class ConsensusCore
 {
     private ulong _cutTerm;
     private ulong _termBegunAfterCut;
+    private ulong _lossToRecord;
 
     // The last term that this process has led. A leader holds every entry of its term that is committed.
     private ulong _ledTerm;
@@ -23,13 +27,33 @@ public sealed partial class ConsensusCore
     /// <summary>The term whose last entries this node may have acknowledged and lost; 0 if there is none.</summary>
     public ulong UncertainTerm => _cutTerm >= _log.Last.Term ? _cutTerm : 0;
 
+    /// <summary>The memberships of the lost terms are gone too, so the node may even take itself for the only voter.</summary>
+    private bool HasLostTerms => _cutTerm > _log.Last.Term;
+
+    /// <summary>Returns true if a heartbeat shows that this node has lost entries, and then leaves the leader's term.</summary>
+    private bool NoticesLoss(ConsensusMessage heartbeat)
+    {
+        bool isReplaced = heartbeat.HintTerm != 0 && _log.TryGetTerm(heartbeat.Commit, out ulong term) && term != heartbeat.HintTerm;
+        if (heartbeat.Commit <= _log.Last.Index && !isReplaced)
+        {
+            return false;
+        }
+
+        _probes.Reachable("raft.loss-noticed");
+        _cutTerm = _lossToRecord = Term;
+        BecomeFollower(Term + 1);
+        _termBegunAfterCut = Term;
+        AnswerStaleTerm(heartbeat);
+        return true;
+    }
+
     private void RestoreCut(TailCut cut)
     {
         _cutTerm = cut.Term;
         if (cut.NeedsNewTerm && Term > 0)
         {
             _probes.Reachable("raft.term-begun-after-cut");
-            _hard = new HardState(Term + 1, null);
+            _hard = new HardState(Math.Max(Term, cut.Term) + 1, null);
             _termBegunAfterCut = Term;
         }
     }

@@ -1,16 +1,13 @@
 // An empty data folder cannot tell whether it is new, or has replaced a lost one. These rules keep empty folders from creating a second
 // cluster, or from electing a leader that lacks committed entries. They apply only where incarnations are tracked.
 //
-//   - A cluster is created only by its required founders: the smallest majority of the first voters, counted from the lowest id. Each of
-//     them must vote, and must hold the first entry before the leader commits or accepts anything. Any majority would not do: two
-//     majorities may share only one node, and that one may have lost its disk in between.
-//   - An empty folder creates no cluster while it knows of a node that already belongs to one.
+//   - An empty folder campaigns only while an operator tells it to found a cluster, and while it knows of no node that belongs to one.
 //   - A voter whose folder the membership does not record may have had another folder, whose acknowledgements are gone. So it helps to
 //     elect a leader, and to commit the first entry of a term, only if all voters take part. That entry rules out a later leader with
 //     another record of the same voter.
 //
 // A voter that runs on an empty folder instead of its recorded one is not waited for, because it will never hold anything that it held.
-// docs/database/consensus.md has the argument and the remaining limit.
+// docs/database/consensus.md has the argument.
 
 namespace SimGraph.Cluster.Consensus;
 
@@ -19,34 +16,21 @@ public sealed partial class ConsensusCore
     /// <summary>Set by the owner while another node has shown a data folder that belongs to a cluster.</summary>
     public bool KnowsExistingCluster { get; set; }
 
+    /// <summary>Set by the owner for as long as an operator asks this node to found a cluster.</summary>
+    public bool IsToldToFound { get; set; }
+
     private bool TracksFolders => _options.Incarnation != 0;
 
     private bool IsEmptyFolder => TracksFolders && _log.Last.Index == 0;
 
-    private bool MayCreateCluster => !KnowsExistingCluster && _now >= (ulong)_options.FoundingDelayTicks;
+    private bool MustWaitForCluster => IsEmptyFolder && (KnowsExistingCluster || !IsToldToFound);
 
-    /// <summary>
-    /// Whether this node knows that the first entry is committed. Until then, a leader appends only the entry that begins its term, so two
-    /// entries of one term prove it after a restart. A restored cluster has a log, but no UID yet.
-    /// </summary>
-    public bool IsFounded
+    /// <summary>Campaigns at once if this node may found a cluster, so that the operator need not wait for an election timeout.</summary>
+    public void BeginFounding()
     {
-        get
+        if (IsEmptyFolder && MayCampaign && _voterCount > 1 && Role != ConsensusRole.Candidate)
         {
-            if (CommitIndex > 0 || !TracksFolders || (_log.Last.Index > 0 && !Membership.Cluster.IsKnown))
-            {
-                return true;
-            }
-
-            for (ulong i = 2; i <= _log.Last.Index; i++)
-            {
-                if (_log[i].Term == _log[i - 1].Term)
-                {
-                    return true;
-                }
-            }
-
-            return false;
+            BeginPreVote();
         }
     }
 
@@ -72,11 +56,6 @@ public sealed partial class ConsensusCore
     /// <param name="isCertain">Whether it is, and cannot have lost entries to a cut of its log.</param>
     private bool MayDecide(Func<int, bool> takesPart, Func<int, bool> isCertain)
     {
-        if (!IsFounded && Membership.RequiredFounders.Any(IsMissing))
-        {
-            return false;
-        }
-
         return !Membership.Cluster.IsKnown
             || Membership.Voters.Count(voter => voter.Incarnation != 0 && isCertain(SlotOf(voter.Id))) >= Quorum.Size(_voterCount)
             || !Membership.Voters.Any(voter => IsMissing(voter.Id));

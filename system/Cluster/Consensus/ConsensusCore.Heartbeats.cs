@@ -19,13 +19,15 @@ public sealed partial class ConsensusCore
             // A follower may hold a divergent suffix after Match, which must not be committed. If a member's data folder is not recorded,
             // its progress may describe its previous folder.
             FollowerProgress follower = _progress[i];
+            ulong commit = IsIdentified(follower) ? Math.Min(CommitIndex, follower.Match) : 0;
             Send(new ConsensusMessage
             {
                 Kind = MessageKind.Heartbeat,
                 From = _options.Self,
                 To = follower.Id,
                 Term = Term,
-                Commit = IsIdentified(follower) ? Math.Min(CommitIndex, follower.Match) : 0,
+                Commit = commit,
+                HintTerm = _log.TryGetTerm(commit, out ulong term) ? term : 0,
                 ReadContext = _reads.OpenRound,
                 Stamp = _clock,
             });
@@ -34,6 +36,11 @@ public sealed partial class ConsensusCore
 
     private void OnHeartbeat(ConsensusMessage message)
     {
+        if (NoticesLoss(message))
+        {
+            return;
+        }
+
         CommitTo(message.Commit);
         Send(new ConsensusMessage
         {

@@ -46,9 +46,9 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// A message that was delayed while its receiver lost its disk refers to entries that the receiver no longer has. Also, founders that
-    /// all restart on empty disks, while other members keep the data, form a different cluster. So a node whose cluster UID is committed
-    /// ignores messages with another UID.
+    /// A message that was delayed while its receiver lost its disk refers to entries that the receiver no longer has. Also, a cluster may
+    /// be founded again while a member of the former one keeps its data. So a node whose cluster UID is committed ignores messages with
+    /// another UID.
     /// </summary>
     private bool IsForThisNode(ConsensusMessage message)
     {

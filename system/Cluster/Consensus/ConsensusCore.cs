@@ -140,6 +140,7 @@ public sealed partial class ConsensusCore
         if (_hard != _hardHandedOut)
         {
             ready.Hard = _hard;
+            (ready.LostTerm, _lossToRecord) = (_lossToRecord, 0);
             _hardHandedOut = _hard;
         }
 
@@ -279,7 +280,7 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        Invariant.Check(index <= _log.Last.Index, "only entries that the log holds are committed; this node lost acknowledged entries");
+        Invariant.Check(index <= _log.Last.Index, "only entries that the log holds are committed");
         if (Role == ConsensusRole.Leader)
         {
             for (ulong i = CommitIndex + 1; i <= index; i++)

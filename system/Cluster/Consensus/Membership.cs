@@ -61,9 +61,6 @@ public sealed class Membership : IEquatable<Membership>
     /// <summary>The members that receive the log but do not vote, sorted by id.</summary>
     public ImmutableArray<Member> Learners { get; }
 
-    /// <summary>The voters without which a new cluster of these members does not start: a majority, counted from the lowest id.</summary>
-    public IEnumerable<NodeId> RequiredFounders => Voters.Take((Voters.Length / 2) + 1).Select(static voter => voter.Id);
-
     /// <summary>Voters without addresses, all of the same priority.</summary>
     public static Membership OfVoters(params IEnumerable<NodeId> voters) =>
         new(voters.Select(static id => new Member(id, string.Empty)), []);

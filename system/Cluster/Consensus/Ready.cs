@@ -19,6 +19,9 @@ public sealed class Ready
     /// <summary>Term and vote to make durable, when they changed.</summary>
     public HardState? Hard { get; internal set; }
 
+    /// <summary>If not 0, the node has lost entries of this term or earlier ones. Must be durable before <see cref="Hard"/>.</summary>
+    public ulong LostTerm { get; internal set; }
+
     /// <summary>
     /// A snapshot that replaces the state machine and the entire log. Its data arrived with an InstallSnapshot message passed to the core.
     /// </summary>
@@ -55,6 +58,7 @@ public sealed class Ready
     internal void Clear()
     {
         Hard = null;
+        LostTerm = 0;
         Snapshot = null;
         EntryList.Clear();
         MessageList.Clear();

@@ -89,7 +89,7 @@ public static class BackupRestore
             string? present = (await disk.ListAsync(folder, cancellationToken)).FirstOrDefault(static name => name != FolderLock.FileName);
             if (present is not null)
             {
-                throw new BackupException($"'{folder}' is not empty: it holds '{present}'; restore into a new folder, or delete this one");
+                throw new BackupException($"'{folder}' is not empty: it holds '{present}'; restore into a new folder");
             }
         }
     }

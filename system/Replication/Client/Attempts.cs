@@ -13,6 +13,9 @@ internal sealed class Attempts(TimeSpan startedAt)
     /// <summary>Whether the answer must have an index, also if an older node gives it.</summary>
     public bool NeedsIndex { get; init; }
 
+    /// <summary>Whether a node without a cluster may answer.</summary>
+    public bool Founds { get; init; }
+
     /// <summary>Number of consecutive failed attempts.</summary>
     public int Failed { get; set; }
 

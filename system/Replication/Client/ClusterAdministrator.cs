@@ -43,6 +43,15 @@ public sealed class ClusterAdministrator
     public Task<ClusterDescription> DescribeAsync(CancellationToken cancellationToken) =>
         RequestAsync(Begin(), Describing, cancellationToken);
 
+    /// <summary>
+    /// Makes a node with an empty folder found a cluster of its configured members, a majority of which must run. Returns when the cluster
+    /// exists. A node that already belongs to a cluster changes nothing, and returns its own membership.
+    /// </summary>
+    /// <exception cref="RequestRefusedException">The node has no members, or knows of a cluster that it does not belong to yet.</exception>
+    /// <exception cref="TimeoutException">No majority of the members has agreed in time. The order lapses soon afterwards.</exception>
+    public Task<ClusterDescription> FoundAsync(CancellationToken cancellationToken) =>
+        RequestAsync(Begin(), AdministrationRequest.Founding, cancellationToken);
+
     /// <summary>Adds a node that receives the log but does not vote. Returns when the change is committed.</summary>
     /// <param name="node">An id that no node of this cluster has ever had.</param>
     /// <param name="address">The node's address.</param>
@@ -147,7 +156,7 @@ public sealed class ClusterAdministrator
 
     private Task<ClusterDescription> RequestAsync(TimeSpan startedAt, AdministrationRequest request, CancellationToken cancellationToken)
     {
-        var attempts = new Attempts(startedAt);
+        var attempts = new Attempts(startedAt) { Founds = request.Kind == AdministrationKind.Found };
         return _turns.RunAsync(
             async token =>
             {

@@ -22,7 +22,8 @@ internal sealed class ClusterBinding(ClientOptions options)
 
         if (!found.IsKnown)
         {
-            return new HandshakeRefusedException($"{connection.Address} has not joined a cluster yet", isFinal: false);
+            return new HandshakeRefusedException(
+                $"{connection.Address} has not joined a cluster yet; 'simgraph-server init' creates a new one", isFinal: false);
         }
 
         ClusterUid own = options.OwnCluster?.Invoke() ?? default;
@@ -34,5 +35,5 @@ internal sealed class ClusterBinding(ClientOptions options)
     }
 
     /// <summary>Records that a request was served over a connection that <see cref="Refuse"/> has accepted.</summary>
-    public void Served(IClientConnection connection) => _served = connection.Cluster ?? _served;
+    public void Served(IClientConnection connection) => _served = connection.Cluster is { IsKnown: true } found ? found : _served;
 }

@@ -135,7 +135,7 @@ internal sealed class ClusterCaller
             }
 
             IClientConnection connection = _connection = connected.Value;
-            if (_binding.Refuse(connection) is { } refusal)
+            if (!attempts.Founds && _binding.Refuse(connection) is { } refusal)
             {
                 return HandleFailure(refusal, attempts, cancellationToken);
             }

@@ -98,9 +98,7 @@ internal sealed class DataFolder : IAsyncDisposable
         }
         catch (FormatException exception)
         {
-            throw new DataFolderException(
-                $"the file '{path}' is damaged ({exception.Message}): start on an empty folder, and run 'simgraph-server member replace'",
-                exception);
+            throw new DataFolderException($"the file '{path}' is damaged ({exception.Message}). {DamageAdvice.Text}", exception);
         }
     }
 

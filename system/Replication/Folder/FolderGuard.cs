@@ -93,7 +93,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         if (IsOfAnotherCluster(own, claim) || IsOfAnotherCluster(claim, own))
         {
             return $"the data folders of node {peer.Value} and node {self.Value} belong to different clusters of the name '{clusterId}': "
-                + "delete the folder of the one that is to join the other and start it again, or restore both in one command";
+                + "start the one that is to join the other on an empty folder and keep its old one, or restore both in one command";
         }
 
         lock (_gate)

@@ -28,7 +28,6 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
     private long _logBytes;
     private int _waitingRequests;
     private bool _isStateStalled;
-    private bool _isFounded;
     private TimeSpan? _turnBegan;
     private TimeSpan? _turnEnded;
     private TimeSpan? _logFullSince;
@@ -67,7 +66,6 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
             _appliedIndex = appliedIndex;
             _logStart = core.Start;
             _last = core.Last;
-            _isFounded = core.IsFounded;
             _uncertainTerm = core.UncertainTerm;
             _durable = durable;
             _logBytes = core.LogBytes;
@@ -108,7 +106,6 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
                 AppliedIndex = _appliedIndex,
                 LogStart = _logStart,
                 Last = _last,
-                IsFounded = _isFounded,
                 UncertainTerm = _uncertainTerm,
                 Durable = _durable,
                 LogBytes = _logBytes,

@@ -92,6 +92,21 @@ public sealed class ReplicaNode
             : throw new InvalidOperationException($"node {_options.Self.Value} has already taken its data folder");
     }
 
+    /// <summary>
+    /// Tells this node to found a cluster as soon as a majority of its members runs, as
+    /// <see cref="Client.ClusterAdministrator.FoundAsync"/> does from outside. It has no effect if the folder or a member that answers
+    /// belongs to a cluster. Call it before the start, and only when a person asks for a new cluster: after the loss of a disk, it may
+    /// found a second one.
+    /// </summary>
+    /// <param name="until">Withdraws the order.</param>
+    /// <returns>This node.</returns>
+    public ReplicaNode TellToFound(CancellationToken until = default)
+    {
+        Invariant.Check(!_started, "a node is told to found a cluster before it starts");
+        _options = _options with { FoundsUntil = until };
+        return this;
+    }
+
     /// <summary>Recovers and begins to take part. Leaves nothing open when it fails.</summary>
     /// <exception cref="InvalidOperationException">The node was already started.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled, or the node was stopped before or during the call.</exception>

@@ -15,8 +15,8 @@ public sealed record ReplicaOptions
     public required NodeId Self { get; init; }
 
     /// <summary>
-    /// The voters of a new cluster, including this node, each with its address for peers and clients. Once the cluster has run, its log
-    /// defines the membership. Empty for a node that will be added to a running cluster.
+    /// The voters of a new cluster, including this node, each with its address for peers and clients. They wait until one is told to
+    /// found the cluster; from then on, its log defines the membership. Empty for a node that will be added to a running cluster.
     /// </summary>
     public required ImmutableSortedDictionary<NodeId, NetworkAddress> Members { get; init; }
 
@@ -53,7 +53,8 @@ public sealed record ReplicaOptions
 
     /// <summary>
     /// Lets this node vote as usual while its <see cref="ReplicaStatus.UncertainTerm"/> would have this value. For a cluster that cannot
-    /// elect a leader because a voter is gone for good. If the disk has damaged the log, acknowledged writes may be lost.
+    /// elect a leader because a voter is gone for good. It also lets a sole voter start whose last write is damaged, or whose log is gone.
+    /// Unless the write was only torn, acknowledged writes may be lost.
     /// </summary>
     public ulong AcceptedCutTerm { get; init; }
 
@@ -222,6 +223,8 @@ public sealed record ReplicaOptions
     /// </summary>
     internal TimeSpan HangLimit => TimeSpan.FromSeconds(Math.Max(5, 3 * ElectionTimeout.TotalSeconds));
 
+    internal TimeSpan FolderCheckInterval => TimeSpan.FromSeconds(Math.Max(1, 2 * HeartbeatInterval.TotalSeconds));
+
     internal const int HeartbeatTicks = 2;
 
     // The log and the tree time out before the node does, so that the node can report which of them is stuck.
@@ -253,6 +256,9 @@ public sealed record ReplicaOptions
 
     /// <summary>Set by <see cref="ReplicaNode.Protect"/>; null if the ports are open to all.</summary>
     internal IPortGuard? Guard { get; init; }
+
+    /// <summary>Set by <see cref="ReplicaNode.TellToFound"/>.</summary>
+    internal CancellationToken? FoundsUntil { get; init; }
 
     internal MemberKey Key => Guard?.Key ?? MemberKey.None;
 

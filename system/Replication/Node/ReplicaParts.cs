@@ -43,6 +43,8 @@ internal sealed record ReplicaParts
     /// <summary>The data folder that the node has locked.</summary>
     public required DataFolder Folder { get; init; }
 
+    public FolderWatch? Watch { get; init; }
+
     /// <summary>Checks the data folders of peers.</summary>
     public required FolderGuard Folders { get; init; }
 

@@ -3,6 +3,7 @@
 // be newer than the end of the log.
 
 using SimGraph.Cluster.Consensus;
+using SimGraph.Storage;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
@@ -24,8 +25,7 @@ internal sealed record ReplicaRecovery(ConsensusState State, bool LogMustStartAt
         if (log.Start.Index > applied.Index)
         {
             throw new RecoveryException(
-                $"the log starts at {log.Start} but the state ends at {applied}: entries between them are missing; restore the state or "
-                    + "let this node join again");
+                $"the log starts at {log.Start} but the state ends at {applied}: entries between them are missing. {DamageAdvice.Text}");
         }
 
         ulong expected = log.Start.Index + 1;

@@ -71,9 +71,6 @@ public sealed record ReplicaStatus
     /// <summary>Why another node refuses connections from this one; null if none does.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>Whether the log shows that the cluster exists. After a restart, the applied index may be 0 all the same.</summary>
-    internal bool IsFounded { get; init; }
-
     /// <summary>While the log is empty: a node that belongs to a cluster, so that this one creates none. Otherwise null.</summary>
     internal NodeId? ExistingMember { get; init; }
 

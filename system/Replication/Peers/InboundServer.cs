@@ -243,7 +243,7 @@ internal sealed class InboundServer
             reader.PayloadMax = _options.FramePayloadMax;
             var peer = new InboundPeer(
                 _options, _inbox, _machine!, _partials, inbound, reader, new NodeId(hello.From), hello.Folder.Incarnation,
-                _platform.Probes, _logger);
+                _platform.Clock, _platform.Probes, _logger);
             await peer.ReadAsync(cancellationToken);
         }
         else

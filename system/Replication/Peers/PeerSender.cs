@@ -3,7 +3,7 @@
 // reported as unreachable, which makes the core probe it. PeerRoute chooses the address for each attempt.
 //
 // A member is also dialled without a message: at the start, and after a failure until it answers. So a node that returns on an empty folder
-// soon learns that its cluster exists, and does not create another one.
+// soon learns that its cluster exists, and refuses an order to found another one.
 //
 // A connection that is too old or idle is closed between two frames: this side completes its writes, waits until the other side has read
 // everything and closed, and dials again if there is more to send. No message is lost, and nothing is reported to the core.

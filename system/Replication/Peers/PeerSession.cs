@@ -22,6 +22,8 @@ internal sealed class PeerSession(
 {
     private long _writeStarted;
     private long _pingSent;
+    private long _lastHeard;
+    private volatile bool _isPongAwaited;
     private long _lastPing = clock.GetTimestamp();
     private readonly object _gate = new();
     private SnapshotResume? _resume;
@@ -38,6 +40,9 @@ internal sealed class PeerSession(
 
     /// <summary>True once the connection should be closed between two frames.</summary>
     public bool IsRetired => _retired;
+
+    /// <summary>True from <see cref="AwaitPong"/> until the answer.</summary>
+    public bool IsPongAwaited => _isPongAwaited;
 
     public IConnection Connection => dialled.Connection;
 
@@ -63,12 +68,19 @@ internal sealed class PeerSession(
     /// <summary>Adds a ping to the frames if the last one was answered and the ping interval has passed.</summary>
     public void AddPing(FrameWriter frames)
     {
-        if (Volatile.Read(ref _pingSent) == 0 && clock.GetElapsedTime(_lastPing) >= pingInterval)
+        if (Volatile.Read(ref _pingSent) == 0 && (_isPongAwaited || clock.GetElapsedTime(_lastPing) >= pingInterval))
         {
             _lastPing = clock.GetTimestamp();
             Volatile.Write(ref _pingSent, Now());
             frames.Write(new EmptyPayload(FrameKind.Ping));
         }
+    }
+
+    /// <summary>Adds a ping unless one is on its way, and wakes the sender at the answer.</summary>
+    public void AwaitPong(FrameWriter frames)
+    {
+        _isPongAwaited = true;
+        AddPing(frames);
     }
 
     /// <summary>Starts the timeout for the response to a snapshot header.</summary>
@@ -131,9 +143,14 @@ internal sealed class PeerSession(
         return await _ended.WaitAsync(clock, timeout) && !_stalled;
     }
 
-    /// <summary>Aborts if a write or a pong takes longer than the limit.</summary>
+    /// <summary>Aborts if a write or a pong takes longer than the limit, and the other side has reported no progress for as long.</summary>
     public void AbortIfStalled(TimeSpan timeout)
     {
+        if (Volatile.Read(ref _lastHeard) is not 0 and var heard && !IsOlder(heard, timeout))
+        {
+            return;
+        }
+
         if (IsOlder(Volatile.Read(ref _writeStarted), timeout) || IsOlder(Volatile.Read(ref _pingSent), timeout)
             || IsOlder(Volatile.Read(ref _resumeAsked), timeout))
         {
@@ -151,9 +168,17 @@ internal sealed class PeerSession(
 
     private void Take(FrameKind kind, ReadOnlySpan<byte> payload)
     {
-        if (kind == FrameKind.Pong)
+        if (kind == FrameKind.Pong && !payload.IsEmpty)
+        {
+            Volatile.Write(ref _lastHeard, Now());
+        }
+        else if (kind == FrameKind.Pong)
         {
             Volatile.Write(ref _pingSent, 0);
+            if (Interlocked.Exchange(ref _isPongAwaited, false))
+            {
+                outbox.Wake();
+            }
         }
         else if (kind == FrameKind.SnapshotResume && Volatile.Read(ref _resumeAsked) != 0)
         {

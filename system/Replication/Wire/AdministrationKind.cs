@@ -19,4 +19,7 @@ internal enum AdministrationKind : byte
 
     /// <summary>Change a member's address.</summary>
     Move = 5,
+
+    /// <summary>Found a cluster, unless the node belongs to one. Any node answers it, not only a leader.</summary>
+    Found = 6,
 }

@@ -7,7 +7,7 @@ namespace SimGraph.Replication.Wire;
 /// change adds 128 to its kind. An older node rejects both as invalid.
 /// </summary>
 /// <param name="Kind">The requested operation.</param>
-/// <param name="Node">The affected node; 0 for Describe.</param>
+/// <param name="Node">The affected node; 0 for Describe and Found.</param>
 /// <param name="Priority">The priority of a new member.</param>
 /// <param name="Address">The address of a new or moved member; empty otherwise.</param>
 internal readonly record struct AdministrationRequest(AdministrationKind Kind, int Node, byte Priority = 0, string Address = "")
@@ -20,6 +20,10 @@ internal readonly record struct AdministrationRequest(AdministrationKind Kind, i
     /// <summary>Null in the requests of older clients, which a leader accepts however late they are.</summary>
     public ChangeTicket? Ticket { get; init; }
 
+    public static AdministrationRequest Founding => new(AdministrationKind.Found, 0);
+
+    public static bool OrdersFounding(ReadOnlySpan<byte> body) => body.SequenceEqual(Founding.Encode());
+
     /// <exception cref="ProtocolException">Not an administration request.</exception>
     public static AdministrationRequest Decode(ReadOnlySpan<byte> body)
     {
@@ -30,7 +34,8 @@ internal readonly record struct AdministrationRequest(AdministrationKind Kind, i
         byte priority = reader.ReadByte();
         string address = reader.ReadText(Membership.AddressBytesMax);
         ChangeTicket? ticket = reader.Remaining > 0 ? ChangeTicket.Decode(reader.ReadRest()) : null;
-        if (kind > (byte)AdministrationKind.Move || (kind == (byte)AdministrationKind.Describe ? node != 0 : node < 1))
+        bool isChange = kind is > (byte)AdministrationKind.Describe and <= (byte)AdministrationKind.Move;
+        if (isChange ? node < 1 : !(kind == (byte)AdministrationKind.Describe && node == 0) && !OrdersFounding(body))
         {
             throw new ProtocolException($"administration request: kind {first} of node {node}; nodes are numbered from 1");
         }

@@ -26,7 +26,7 @@ internal enum FrameKind : byte
     /// <summary>Requests a <see cref="Pong"/> from the other end of a peer connection.</summary>
     Ping = 8,
 
-    /// <summary>Answers a <see cref="Ping"/>.</summary>
+    /// <summary>Answers a <see cref="Ping"/>, or is a <see cref="ProgressNote"/>.</summary>
     Pong = 9,
 
     /// <summary>The announced snapshot is complete: <see cref="SnapshotEnd"/>.</summary>

@@ -44,11 +44,13 @@ public sealed class FileSystemDisk : IDisk
     /// </summary>
     public Task<DiskException> SizeLimitReached => _sizeLimit.Task;
 
+    internal PendingCalls Calls { get; } = new();
+
     /// <inheritdoc/>
     public async ValueTask<IFile> OpenAsync(string path, FileOpenMode mode, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(path, cancellationToken);
         return await Task.Run(() => Open(path, mode), CancellationToken.None);
     }
 
@@ -56,7 +58,7 @@ public sealed class FileSystemDisk : IDisk
     public async ValueTask<bool> ExistsAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(path, cancellationToken);
         return await Task.Run(() => Exists(path), CancellationToken.None);
     }
 
@@ -65,7 +67,7 @@ public sealed class FileSystemDisk : IDisk
     {
         DiskPath.Check(source);
         DiskPath.Check(target);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(source, cancellationToken);
         await Task.Run(() => Rename(source, target), CancellationToken.None);
     }
 
@@ -73,7 +75,7 @@ public sealed class FileSystemDisk : IDisk
     public async ValueTask DeleteAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(path, cancellationToken);
         await Task.Run(() => Delete(path), CancellationToken.None);
     }
 
@@ -81,7 +83,7 @@ public sealed class FileSystemDisk : IDisk
     public async ValueTask<IReadOnlyList<string>> ListAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(directory, cancellationToken);
         return await Task.Run(() => List(directory), CancellationToken.None);
     }
 
@@ -89,7 +91,7 @@ public sealed class FileSystemDisk : IDisk
     public async ValueTask CreateDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(directory, cancellationToken);
         await Task.Run(() => CreateDirectory(directory), CancellationToken.None);
     }
 
@@ -97,7 +99,7 @@ public sealed class FileSystemDisk : IDisk
     public async ValueTask FlushDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(directory, cancellationToken);
         await Task.Run(() => FlushDirectory(directory), CancellationToken.None);
     }
 
@@ -105,8 +107,14 @@ public sealed class FileSystemDisk : IDisk
     public async ValueTask<IAsyncDisposable> LockAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        cancellationToken.ThrowIfCancellationRequested();
+        using PendingCalls.Call call = Begin(path, cancellationToken);
         return await Task.Run(() => Lock(path), CancellationToken.None);
+    }
+
+    private PendingCalls.Call Begin(string path, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        return Calls.Begin(path);
     }
 
     private string FullPath(string path) => Path.Join(_root, path.Replace('/', Path.DirectorySeparatorChar));
@@ -125,7 +133,7 @@ public sealed class FileSystemDisk : IDisk
 
     // Fully shared, including deletion: an open file survives a rename or deletion, and several handles may be open at once.
     private FileSystemFile Open(string path, FileOpenMode mode) =>
-        new(path, OpenHandle(path, mode, FileShare.ReadWrite | FileShare.Delete, FileOptions.Asynchronous), _sizeLimit);
+        new(path, OpenHandle(path, mode, FileShare.ReadWrite | FileShare.Delete, FileOptions.Asynchronous), _sizeLimit, Calls);
 
     private FileSystemLock Lock(string path)
     {

@@ -9,7 +9,8 @@ namespace SimGraph.Runtime.Production;
 /// thread instead. The same number of threads wait, and it saves two thread switches, which cost more than a read from the page cache.
 /// A call that has begun completes, as in the simulator: it checks its token only at the start, and keeps the handle open until its end.
 /// </remarks>
-internal sealed class FileSystemFile(string path, SafeFileHandle handle, TaskCompletionSource<DiskException> sizeLimit) : IFile
+internal sealed class FileSystemFile(
+    string path, SafeFileHandle handle, TaskCompletionSource<DiskException> sizeLimit, PendingCalls calls) : IFile
 {
     private volatile bool _isDisposed;
 
@@ -153,12 +154,16 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle, TaskCom
         cancellationToken.ThrowIfCancellationRequested();
         bool isAdded = false;
         handle.DangerousAddRef(ref isAdded);
-        return new Call(handle);
+        return new Call(handle, calls.Begin(Path));
     }
 
-    private readonly struct Call(SafeFileHandle handle) : IDisposable
+    private readonly struct Call(SafeFileHandle handle, PendingCalls.Call pending) : IDisposable
     {
-        public void Dispose() => handle.DangerousRelease();
+        public void Dispose()
+        {
+            pending.Dispose();
+            handle.DangerousRelease();
+        }
     }
 
     private static bool IsFailedChange(Exception failure) =>

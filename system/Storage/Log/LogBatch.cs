@@ -12,6 +12,9 @@ public sealed record LogBatch
     /// </summary>
     public ReadOnlyMemory<byte>? State { get; init; }
 
+    /// <summary>If not 0, a <see cref="TailCut"/> in this term is recorded first, because the owner knows that entries are lost.</summary>
+    public ulong LostTerm { get; init; }
+
     /// <summary>
     /// Moves the start of the log to this position, because a snapshot covers the earlier entries. Entries up to the position are
     /// discarded, and all entries are discarded if the log has no entry with exactly this index and term. A position at or before the

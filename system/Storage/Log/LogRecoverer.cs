@@ -6,8 +6,8 @@
 //   - damage in the last segment is corruption if a later batch or the DurableMark follows it, and otherwise a tail that is cut;
 //   - a last segment whose head is damaged was never appended to and is removed, unless earlier segments were deleted: that happens only
 //     after its head was durable.
-// After a power loss, commands that were acknowledged after the mark and then damaged look exactly like a torn write. So every cut is
-// recorded in the mark and reported to the owner (TailCut).
+// After a power loss, commands that were acknowledged after the mark and then damaged may look like a torn write. So every cut is
+// recorded in the mark and reported to the owner (TailCut). Other damage (see TornWrites) is cut only if the owner agrees.
 //
 // The data read may exist only in the page cache: the previous process may have died between a write and its flush, or because the flush
 // failed, and after a failed flush a later one proves nothing. Recovery therefore rewrites the last batch byte for byte and then flushes.
@@ -26,6 +26,8 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
     private readonly LogReplay _replay = new();
     private Segment? _last;
     private Segment? _torn;
+
+    private ulong CutTerm => Math.Max(marks.Mark.Cut.Term, _replay.Entries.Count > 0 ? _replay.Entries[^1].Term : _replay.Start.Term);
 
     /// <exception cref="LogCorruptException">Durable bytes are damaged or missing.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
@@ -52,6 +54,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
             RequireOldestSegment();
         }
 
+        RequireTornTail();
         if (afterGap > 0)
         {
             var leftovers = new LeftoverSegments(disk, options, sequences[..afterGap]);
@@ -68,7 +71,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
             throw new LogCorruptException(options.Directory, 0, reason);
         }
 
-        await RecordCutAsync(cancellationToken);
+        await RecordCutAsync(lacksMark: !names.Contains(MarkFile.Name) && CutTerm > 0, cancellationToken);
         long bytesCut = await RemoveTornSegmentAsync(cancellationToken);
         SegmentWriter segment = await (_last is null ? BeginFirstSegmentAsync(cancellationToken) : ResumeAsync(_last, cancellationToken));
         try
@@ -100,6 +103,17 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
             $"{damage}, and {MarkFile.Name} shows that it was durable up to offset {mark.Offset}");
     }
 
+    private void RequireTornTail()
+    {
+        if (_last is { Scan: { Damage: { } damage, WasComplete: true } scan }
+            && options.MayCutDamage?.Invoke(_replay.Entries, CutTerm) != true)
+        {
+            throw new LogCorruptException(
+                PathOf(_last.Sequence), scan.GoodBytes,
+                $"{damage}, although the last write was complete (with --accept-cut-log {CutTerm}, a sole voter starts without it)");
+        }
+    }
+
     /// <summary>Later entries would show the gap, but the newest segment may have none.</summary>
     private void RequireOldestSegment()
     {
@@ -112,21 +126,19 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
     }
 
     /// <summary>
-    /// Records a cut before it is made, because afterwards nothing shows it. A damaged mark counts as a cut, because it may have recorded
-    /// one.
+    /// Records a cut before it is made, because afterwards nothing shows it. A damaged or deleted mark counts as a cut, because it may
+    /// have recorded one.
     /// </summary>
-    private async Task RecordCutAsync(CancellationToken cancellationToken)
+    private async Task RecordCutAsync(bool lacksMark, CancellationToken cancellationToken)
     {
         if (marks.WasDamaged)
         {
             WriteAheadLogEvents.LogMarkDamaged(logger, marks.Path);
         }
 
-        if (marks.WasDamaged || _last?.Scan.Damage is not null)
+        if (marks.WasDamaged || lacksMark || _last?.Scan.Damage is not null)
         {
-            ulong lastTerm = _replay.Entries.Count > 0 ? _replay.Entries[^1].Term : _replay.Start.Term;
-            var cut = new TailCut(Math.Max(marks.Mark.Cut.Term, lastTerm), NeedsNewTerm: true);
-            await marks.WriteAsync(marks.Mark with { Cut = cut }, cancellationToken);
+            await marks.WriteAsync(marks.Mark with { Cut = new TailCut(CutTerm, NeedsNewTerm: true) }, cancellationToken);
         }
     }
 

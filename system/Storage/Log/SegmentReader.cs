@@ -70,7 +70,10 @@ internal sealed class SegmentReader
             damage = damaged == 0 ? null : damage;
         }
 
-        return new SegmentScan(offset, batchStart, _length, damaged, header, headIsIntact, damage);
+        return new SegmentScan(offset, batchStart, _length, damaged, header, headIsIntact, damage)
+        {
+            WasComplete = headIsIntact && damage is not null && await WasCompleteAsync(offset, cancellationToken),
+        };
     }
 
     /// <summary>
@@ -97,6 +100,20 @@ internal sealed class SegmentReader
         }
 
         return -1;
+    }
+
+    private async ValueTask<bool> WasCompleteAsync(long offset, CancellationToken cancellationToken)
+    {
+        await FillAsync(offset, RecordHeader.Bytes, cancellationToken);
+        RecordHeader? header = RecordHeader.TryRead(Peek(offset, RecordHeader.Bytes), _seed, out RecordHeader intact) ? intact : null;
+        if (offset + RecordHeader.Bytes + (header?.PayloadBytes ?? 0) > _length)
+        {
+            return false;
+        }
+
+        int count = TornWrites.BytesToJudge(offset, header);
+        await FillAsync(offset, count, cancellationToken);
+        return !TornWrites.MayExplain(offset, header, Peek(offset, count));
     }
 
     // Counts the bytes from an offset through the last nonzero byte.

@@ -11,6 +11,9 @@ namespace SimGraph.Storage.Log;
 internal sealed record SegmentScan(
     long GoodBytes, long LastBatchStart, long FileBytes, long DamagedBytes, SegmentHeader Header, bool HeadIsIntact, string? Damage)
 {
+    /// <summary>Whether the bad record cannot be the result of an interrupted write.</summary>
+    public bool WasComplete { get; init; }
+
     /// <summary>
     /// True if the segment may have been sealed at this length. Truncated zeros can reappear: the flush of the truncation fails, the next
     /// process sees the truncated file, and then the power fails.

@@ -46,8 +46,10 @@ internal sealed class SegmentWriter : IAsyncDisposable
     /// <summary>Where the next batch begins.</summary>
     public long Length { get; private set; }
 
-    /// <summary>False while the segment holds only its head.</summary>
-    public bool HasBatches { get; private set; }
+    /// <summary>Where the last batch begins; 0 while the segment holds only its head.</summary>
+    public long LastBatchStart { get; private set; }
+
+    public bool HasBatches => LastBatchStart > 0;
 
     public string Path => _file.Path;
 
@@ -55,7 +57,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
     /// Takes over a file that recovery found intact and made durable, and that has only zeros, if anything, after its last record.
     /// </summary>
     public static SegmentWriter Resume(IFile file, WriteAheadLogOptions options, SegmentScan scan, long fileBytes) =>
-        new(file, options, scan.Header, scan.GoodBytes, fileBytes) { HasBatches = scan.LastBatchStart > 0 };
+        new(file, options, scan.Header, scan.GoodBytes, fileBytes) { LastBatchStart = scan.LastBatchStart };
 
     /// <summary>Creates a segment with the given head. Its content and name are durable when the call returns.</summary>
     public static async Task<SegmentWriter> CreateAsync(
@@ -125,8 +127,8 @@ internal sealed class SegmentWriter : IAsyncDisposable
             throw;
         }
 
+        LastBatchStart = Length;
         Length = end;
-        HasBatches = true;
     }
 
     /// <summary>Durably truncates the preallocated space, because the next segment records this segment's length.</summary>

@@ -22,8 +22,9 @@ public sealed class WriteAheadLog
     private readonly AppendQueue _queue;
     private readonly TaskScope _scope;
 
-    private WriteAheadLog(WriteAheadLogOptions options, AppendQueue queue, TaskScope scope, LogRecovery recovered)
+    private WriteAheadLog(WriteAheadLogOptions options, AppendQueue queue, TaskScope scope, LogRecovery recovered, MarkedFiles files)
     {
+        Files = files;
         _options = options;
         _queue = queue;
         _scope = scope;
@@ -32,6 +33,8 @@ public sealed class WriteAheadLog
 
     /// <summary>The contents of the log when it was opened.</summary>
     public LogRecovery Recovered { get; private set; }
+
+    internal MarkedFiles Files { get; }
 
     /// <summary>
     /// Opens the log, or creates an empty one. Its flusher runs until <see cref="StopAsync"/>, or until the owner stops.
@@ -62,8 +65,9 @@ public sealed class WriteAheadLog
                 logger, options.Directory, replay.Segments.Count, replay.Start.Index, replay.Entries.Count, recovered.BytesCut);
             var queue = new AppendQueue(options, new LogShape(replay.Start, replay.Entries));
             TaskScope scope = owner.CreateChild("wal");
-            scope.Run("flush", new LogFlusher(platform, scope, options, queue, recovered, logger).RunAsync);
-            return new WriteAheadLog(options, queue, scope, recovery);
+            var flusher = new LogFlusher(platform, scope, options, queue, recovered, logger);
+            scope.Run("flush", flusher.RunAsync);
+            return new WriteAheadLog(options, queue, scope, recovery, flusher.Files);
         }
         catch
         {

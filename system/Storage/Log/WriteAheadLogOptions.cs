@@ -53,6 +53,12 @@ public sealed record WriteAheadLogOptions
     /// <summary>The mark reaches a batch of commands after this time, so it costs one flush per interval under any load.</summary>
     internal TimeSpan MarkDelay { get; init; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>
+    /// Decides whether recovery may cut off a last write that was complete and is damaged, given the intact entries and the term of the
+    /// cut. Only an owner that has other copies should agree. By default, the log refuses to open.
+    /// </summary>
+    internal Func<IReadOnlyList<LogEntry>, ulong, bool>? MayCutDamage { get; init; }
+
     public void Validate()
     {
         ArgumentException.ThrowIfNullOrEmpty(Directory);

@@ -3,7 +3,8 @@
 //
 // nodes N [election=T] [heartbeat=T] [append-entries=K] [lease=BOUND] [priorities=P1,P2,...] [jitter=J] [folders] [checked]
 // Creates N new members. Member i campaigns after T + i - 1 ticks, or after T + J ticks if jitter is given. With folders, member i has the
-// data folder i01, and the cluster gets a UID. With checked, the checks of the scenarios watch each command, and fail the script.
+// data folder i01, and is told to found a cluster with a UID. With checked, the checks of the scenarios watch each command, and fail the
+// script.
 // The other commands are:
 // seed I term=T [vote=V] [log=T1,T2,...]: Restarts I with this state. The log lists the terms of the entries from index 1.
 // join I: Starts a new node with an empty membership.
@@ -210,8 +211,11 @@ internal sealed partial class ConsensusScenario
         Print(node.Core!.TryLeaseRead(out ulong index) ? $"{node.Id} reads at {index} by its lease" : $"{node.Id} has no lease");
     }
 
-    private void Start(CoreNode node) =>
+    private void Start(CoreNode node)
+    {
         node.Start(_options[node.Id.Value], new ScriptedJitter(_jitter < 0 ? node.Id.Value - 1 : _jitter), _probes);
+        node.Core!.IsToldToFound = node.Folder % 100 == 1 && _nodes.Values.All(static other => other.DurableLastIndex == 0);
+    }
 
     private void Tick(string[] words)
     {

@@ -76,7 +76,7 @@ public sealed class DataFolderTests
 
             cluster.Boot(1);
             cluster.Boot(2);
-            await cluster.LeaderAsync(1, 2);
+            await cluster.FoundAsync(1);
             cluster.Boot(3);
             await cluster.UseAsync(static (client, _) => client.WriteAsync(Create(), CancellationToken.None));
             await cluster.DelayAsync(20 * SimulatedCluster.ElectionTimeout);
@@ -187,10 +187,8 @@ public sealed class DataFolderTests
     private static async Task<ReplicaNode> StartAsync(IPlatform platform, int port)
     {
         var address = new NetworkAddress("n1", port);
-        var node = new ReplicaNode(
-            platform,
-            new ReplicaOptions { Self = new NodeId(1),
-            Members = ImmutableSortedDictionary.CreateRange([new KeyValuePair<NodeId, NetworkAddress>(new NodeId(1), address)]) });
+        var members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(new NodeId(1), address);
+        ReplicaNode node = new ReplicaNode(platform, new ReplicaOptions { Self = new NodeId(1), Members = members }).TellToFound();
         await node.StartAsync(CancellationToken.None);
         return node;
     }

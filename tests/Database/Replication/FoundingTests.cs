@@ -1,28 +1,64 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
+using SimGraph.Runtime.Network;
 using SimGraph.Storage.Graph;
 using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Empty data folders create one cluster, and never a second one beside it.</summary>
+/// <summary>Empty data folders found a cluster only on an order, and never beside one that they know of.</summary>
 public sealed class FoundingTests
 {
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
 
     [Theory]
+    [InlineData(1, 0)]
     [InlineData(3, 1)]
-    [InlineData(3, 2)]
-    [InlineData(5, 3)]
-    public void A_new_cluster_waits_for_each_required_founder(int size, int absent) => SimulatedCluster.Run(size, async cluster =>
+    [InlineData(5, 2)]
+    public void Empty_folders_wait_for_an_order_and_then_any_majority_founds(int size, int absent) => SimulatedCluster.Run(
+        size, async cluster =>
     {
-        cluster.Machines[absent].Crash();
         await AssertNoLeaderAsync(cluster);
-
-        cluster.Boot(absent);
+        Enumerable.Range(1, absent).ToList().ForEach(node => cluster.Machines[node].Crash());
+        await cluster.FoundAsync(size);
         await WriteAsync(cluster);
-    });
+
+        ClusterUid founded = cluster.Nodes[size].Cluster;
+        await cluster.FoundAsync(size);
+        Assert.Equal(founded, cluster.Nodes[size].Cluster);
+        await AssertWritesAsync(cluster, 1);
+    }, founds: false);
+
+    [Fact]
+    public void An_order_that_has_failed_lapses() => SimulatedCluster.Run(3, async cluster =>
+    {
+        cluster.Machines[2].Crash();
+        cluster.Machines[3].Crash();
+        await cluster.AdministerAsync(
+            static administrator => Assert.ThrowsAsync<TimeoutException>(() => administrator.FoundAsync(CancellationToken.None)));
+        await cluster.DelayAsync(2 * SimulatedCluster.ElectionTimeout);
+
+        cluster.Boot(2);
+        await AssertNoLeaderAsync(cluster);
+    }, founds: false);
+
+    [Fact]
+    public void A_wiped_sole_founder_waits_for_the_cluster_that_has_grown_from_it() => SimulatedCluster.Run(3, async cluster =>
+    {
+        await GrowAsync(cluster, founders: 1);
+        cluster.Machines[2].Pause();
+        cluster.Machines[3].Pause();
+        Wipe(cluster, 1);
+        await cluster.DelayAsync(20 * SimulatedCluster.ElectionTimeout);
+        Assert.Equal(0UL, cluster.Nodes[1].Status.Last.Index);
+
+        cluster.Machines[2].Resume();
+        cluster.Machines[3].Resume();
+        await cluster.AdministerAsync(
+            static administrator => administrator.ReplaceAsync(new NodeId(1), null, null, CancellationToken.None));
+        await AssertWritesAsync(cluster, 1);
+    }, founders: 1);
 
     [Theory]
     [InlineData(1)]
@@ -64,14 +100,14 @@ public sealed class FoundingTests
     });
 
     [Fact]
-    public void Wiped_founders_create_no_cluster_beside_later_members()
+    public void Wiped_founders_refuse_an_order_beside_later_members()
     {
         WipeMostFounders(founders: 1);
         WipeMostFounders(founders: 3);
     }
 
     [Fact]
-    public void Wiped_founders_at_new_addresses_create_no_cluster_beside_a_member_that_refuses_them()
+    public void Wiped_founders_at_new_addresses_refuse_an_order_beside_a_member_that_refuses_them()
     {
         // Node 3 keeps dialling the old addresses, so its refusals are all that the others see of it.
         bool hasMoved = false;
@@ -84,6 +120,7 @@ public sealed class FoundingTests
             Wipe(cluster, 2);
 
             await AssertNoLeaderAsync(cluster);
+            await AssertRefusesOrderAsync(cluster, new("n1", 7001));
         }, options => hasMoved ? AtOtherPort(options) : options);
 
         static ReplicaOptions AtOtherPort(ReplicaOptions options) => options with
@@ -123,6 +160,9 @@ public sealed class FoundingTests
         {
             await old.WriteAsync(Command, CancellationToken.None);
             Wipe(cluster, 1);
+            var administrator = new ClusterAdministrator(platform, new ClientOptions { Addresses = [SimulatedCluster.AddressOf(1)] });
+            await administrator.FoundAsync(CancellationToken.None);
+            await administrator.StopAsync();
             var fresh = new GraphClient(platform, new ClientOptions { Addresses = [SimulatedCluster.AddressOf(1)] });
             await fresh.WriteAsync(Command, CancellationToken.None);
             Assert.Equal(old.LastWrite.Session, fresh.LastWrite.Session);
@@ -136,8 +176,20 @@ public sealed class FoundingTests
 
     private static void WipeMostFounders(int founders) => SimulatedCluster.Run(5, async cluster =>
     {
+        await GrowAsync(cluster, founders);
+        int[] wiped = [.. Enumerable.Range(1, (founders / 2) + 1)];
+        Array.ForEach(wiped, node => Wipe(cluster, node));
+        await AssertRefusesOrderAsync(cluster, SimulatedCluster.AddressOf(1));
+        await cluster.DelayAsync(20 * SimulatedCluster.ElectionTimeout);
+
+        Assert.All(wiped, node => Assert.Equal(0UL, cluster.Nodes[node].Status.Last.Index));
+        await AssertWritesAsync(cluster, 1);
+    }, founders: founders);
+
+    private static async Task GrowAsync(SimulatedCluster cluster, int founders)
+    {
         await WriteAsync(cluster);
-        for (int node = founders + 1; node <= 5; node++)
+        for (int node = founders + 1; node <= cluster.Machines.Count; node++)
         {
             cluster.Boot(node);
             await cluster.AdministerAsync(administrator =>
@@ -145,13 +197,14 @@ public sealed class FoundingTests
         }
 
         await cluster.DelayAsync(SimulatedCluster.ElectionTimeout);
-        int[] wiped = [.. Enumerable.Range(1, (founders / 2) + 1)];
-        Array.ForEach(wiped, node => Wipe(cluster, node));
-        await cluster.DelayAsync(20 * SimulatedCluster.ElectionTimeout);
+    }
 
-        Assert.All(wiped, node => Assert.Equal(0UL, cluster.Nodes[node].Status.Last.Index));
-        await AssertWritesAsync(cluster, 1);
-    }, founders: founders);
+    private static Task AssertRefusesOrderAsync(SimulatedCluster cluster, NetworkAddress address) => cluster.AdministerAsync(
+        static async administrator => Assert.Contains(
+            "member replace",
+            (await Assert.ThrowsAsync<RequestRefusedException>(() => administrator.FoundAsync(CancellationToken.None))).Message,
+            StringComparison.Ordinal),
+        options => options with { Addresses = [address] });
 
     private static void Wipe(SimulatedCluster cluster, int node)
     {

@@ -40,7 +40,7 @@ public sealed class LogConsumerTests
             Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(self, address),
             LogBytesMax = logBytesMax,
             SnapshotKeepLimit = TimeSpan.FromHours(1),
-        });
+        }).TellToFound(CancellationToken.None);
         var client = new GraphClient(platform, new ClientOptions { Addresses = [address] });
         var taker = new BackupTaker(platform, new BackupOptions { Addresses = [address] });
         PropertyMap text = PropertyMap.Of(("text", PropertyValue.From(new string('x', 60_000))));

@@ -25,7 +25,7 @@ public sealed class ReplicaLifecycleTests
     public async Task Stop_before_start_is_final_and_a_second_stop_does_nothing()
     {
         await using var cluster = new LoopbackCluster(1);
-        var node = new ReplicaNode(cluster.Platform(1), cluster.Options(1));
+        var node = new ReplicaNode(cluster.Platform(1), cluster.Options(1)).TellToFound(CancellationToken.None);
         await node.StopAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => node.StartAsync(Cancellation));
         await node.StopAsync();
@@ -38,7 +38,7 @@ public sealed class ReplicaLifecycleTests
         await using var cluster = new LoopbackCluster(1);
         for (int round = 0; round < 20; round++)
         {
-            var node = new ReplicaNode(cluster.Platform(1), cluster.Options(1));
+            var node = new ReplicaNode(cluster.Platform(1), cluster.Options(1)).TellToFound(CancellationToken.None);
             Task starting = Task.Run(() => node.StartAsync(Cancellation), Cancellation);
             await Task.WhenAll(Task.Run(node.StopAsync, Cancellation), Task.Run(node.StopAsync, Cancellation));
             await Task.WhenAny(starting);
@@ -70,7 +70,7 @@ public sealed class ReplicaLifecycleTests
                     Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(new NodeId(1), address),
                     AdvertisedAddress = address,
                 };
-                var node = new ReplicaNode(platform, options, new DefectiveObserver());
+                var node = new ReplicaNode(platform, options, new DefectiveObserver()).TellToFound(CancellationToken.None);
                 await node.StartAsync(stopping);
                 await Assert.ThrowsAsync<NotSupportedException>(() => node.Completion);
                 await node.StopAsync();
@@ -94,14 +94,14 @@ public sealed class ReplicaLifecycleTests
     {
         await using var cluster = new LoopbackCluster(1);
         ReplicaNode first = await cluster.StartAsync(1);
-        var second = new ReplicaNode(cluster.Platform(2), cluster.Options(1));
+        var second = new ReplicaNode(cluster.Platform(2), cluster.Options(1)).TellToFound(CancellationToken.None);
         await Assert.ThrowsAsync<NetworkException>(() => second.StartAsync(Cancellation));
         await Assert.ThrowsAsync<NetworkException>(() => second.Completion);
         await second.StopAsync();
         await first.StopAsync();
 
         // The next node can use the same folder and port.
-        var third = new ReplicaNode(cluster.Platform(2), cluster.Options(1));
+        var third = new ReplicaNode(cluster.Platform(2), cluster.Options(1)).TellToFound(CancellationToken.None);
         await third.StartAsync(Cancellation);
         Assert.Equal(0, await CountAsync(cluster.Client()));
         await third.StopAsync();

@@ -145,7 +145,8 @@ public sealed class ReplicaMembershipTests
         {
             NetworkAddress address = SimulatedCluster.AddressOf(1);
             var members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(new NodeId(1), address);
-            var node = new ReplicaNode(platform, new ReplicaOptions { Self = new NodeId(1), Members = members }, observer);
+            var node = new ReplicaNode(platform, new ReplicaOptions { Self = new NodeId(1), Members = members }, observer)
+                .TellToFound(CancellationToken.None);
             var client = new GraphClient(platform, new ClientOptions { Addresses = [address] });
             await node.StartAsync(stop);
             await client.WriteAsync(Create(), stop);

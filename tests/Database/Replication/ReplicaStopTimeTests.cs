@@ -33,7 +33,7 @@ public sealed class ReplicaStopTimeTests
         {
             ReplicaOptions options = ClusterAround.Options(1, 1);
             var tolerant = new TolerantPlatform(platform);
-            var node = new ReplicaNode(tolerant, options, new DefectiveObserver());
+            var node = new ReplicaNode(tolerant, options, new DefectiveObserver()).TellToFound(CancellationToken.None);
             await node.StartAsync(stop);
             await platform.Clock.DelayAsync(options.ElectionTimeout * 10, stop);
             Assert.IsType<NotSupportedException>(tolerant.Failure);

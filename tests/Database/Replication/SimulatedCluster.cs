@@ -25,6 +25,7 @@ internal sealed class SimulatedCluster
     private readonly int _founders;
     private IReadOnlyList<IReplicaObserver>? _observers;
     private int _clients;
+    private CancellationTokenSource? _founding;
 
     private SimulatedCluster(World world, IPlatform harness, int size, int founders, Func<ReplicaOptions, ReplicaOptions>? configure)
     {
@@ -52,13 +53,15 @@ internal sealed class SimulatedCluster
     /// <param name="seed">The seed of the simulation.</param>
     /// <param name="chancePoints">Whether chance points may fire. One of them slows the state machine.</param>
     /// <param name="observers">One for each machine.</param>
+    /// <param name="founds">Whether the nodes are told to found the cluster, until a node boots after the first commit.</param>
     public static RunResult Run(
         int size, Func<SimulatedCluster, Task> test, Func<ReplicaOptions, ReplicaOptions>? configure = null, int founders = 0,
-        ulong seed = 1, bool chancePoints = true, IReadOnlyList<IReplicaObserver>? observers = null)
+        ulong seed = 1, bool chancePoints = true, IReadOnlyList<IReplicaObserver>? observers = null, bool founds = true)
     {
         RunResult result = Worlds.Run(seed, async (world, harness) =>
         {
             var cluster = new SimulatedCluster(world, harness, size, founders == 0 ? size : founders, configure) { _observers = observers };
+            using CancellationTokenSource? founding = cluster._founding = founds ? new() : null;
             for (int node = 1; node <= cluster._founders; node++)
             {
                 cluster.Boot(node);
@@ -83,7 +86,12 @@ internal sealed class SimulatedCluster
     public void Boot(int node) => _machines[node].Boot(async (platform, stop) =>
     {
         var replica = new ReplicaNode(platform, _configure(Options(node)), _observers?[node - 1]);
-        _nodes[node] = replica;
+        if (_nodes.Values.Any(static other => other.Status.CommitIndex > 0))
+        {
+            _founding?.Cancel();
+        }
+
+        _nodes[node] = _founding is null ? replica : replica.TellToFound(_founding.Token);
         await replica.StartAsync(stop);
         await Worlds.UntilStoppedAsync(stop);
         await replica.StopAsync();
@@ -132,6 +140,11 @@ internal sealed class SimulatedCluster
         });
         await process.Exited;
     }
+
+    /// <summary>Gives one node the order of <c>simgraph-server init</c>.</summary>
+    public Task FoundAsync(int node) => AdministerAsync(
+        static administrator => administrator.FoundAsync(CancellationToken.None),
+        options => options with { Addresses = [AddressOf(node)] });
 
     public async Task AdministerAsync(Func<ClusterAdministrator, Task> use, Func<ClientOptions, ClientOptions>? configure = null)
     {

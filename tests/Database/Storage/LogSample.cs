@@ -10,6 +10,9 @@ internal static class LogSample
     /// <summary>Nothing preallocated: a file is as long as what was written.</summary>
     public static WriteAheadLogOptions NoZeros { get; } = new() { PreallocatedBytes = 0 };
 
+    /// <summary>The options of an owner that has the only copy of the log.</summary>
+    public static WriteAheadLogOptions OnlyCopy(WriteAheadLogOptions options) => options with { MayCutDamage = static (_, _) => false };
+
     /// <summary>Options under which each segment holds only a few records.</summary>
     public static WriteAheadLogOptions SmallSegments { get; } = new() { SegmentBytesMax = 400, PreallocatedBytes = 0 };
 

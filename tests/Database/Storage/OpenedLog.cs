@@ -32,6 +32,9 @@ internal sealed class OpenedLog : IAsyncDisposable
         {
             // The clock is the real one, and no verdict may depend on when the mark moves.
             options = (options ?? LogSample.NoZeros) with { MarkDelay = RealTime.NoTimeout };
+
+            // The owner is a node that can get a lost write from others. MemoryDisk also tears smaller sectors than any real disk.
+            options = options with { MayCutDamage = options.MayCutDamage ?? (static (_, _) => true) };
             WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, owner, options, CancellationToken.None);
             return new OpenedLog(platform, owner, log);
         }

@@ -68,7 +68,7 @@ public sealed class WriteAheadLogCrashTests
                 }
 
                 previous = remains;
-                await using (OpenedLog log = await OpenedLog.OpenAsync(left.Copy(), LogSample.SmallSegmentsOf(zeros)))
+                await using (OpenedLog log = await OpenedLog.OpenAsync(left.Copy(), LogSample.OnlyCopy(LogSample.SmallSegmentsOf(zeros))))
                 {
                     cut |= log.Platform.WasReached("wal.tail-cut") && log.Recovered.BytesCut > 0;
                     removed |= log.Platform.WasReached("wal.torn-segment-removed");

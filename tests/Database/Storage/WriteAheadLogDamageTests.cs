@@ -52,6 +52,29 @@ public sealed partial class WriteAheadLogDamageTests
     }
 
     [Fact]
+    public async Task A_damaged_header_of_the_last_record_is_no_torn_write_wherever_it_lies_in_a_sector()
+    {
+        for (int padding = 0; padding < 512; padding++)
+        {
+            var disk = new MemoryDisk();
+            byte[] payload = new byte[padding];
+            new Random(padding).NextBytes(payload);
+            int start;
+            await using (OpenedLog log = await OpenedLog.OpenAsync(disk))
+            {
+                await log.AppendAsync(new LogEntry(1, 1, LogEntryKind.Command, payload));
+                start = disk.Get(First).Length;
+                await log.AppendAsync(LogSample.Entry(2, 1, "acknowledged"));
+            }
+
+            byte[] bytes = disk.Get(First);
+            bytes[start + 16] ^= 4;
+            await Assert.ThrowsAsync<LogCorruptException>(
+                () => OpenedLog.OpenAsync(MemoryDisk.Holding(First, bytes), LogSample.OnlyCopy(LogSample.NoZeros)));
+        }
+    }
+
+    [Fact]
     public async Task A_torn_tail_does_not_come_back_when_the_flush_of_its_cut_failed()
     {
         for (long call = 1; ; call++)
@@ -86,7 +109,7 @@ public sealed partial class WriteAheadLogDamageTests
     [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_flipped_byte_is_refused_unless_it_lies_in_the_last_batch_which_looks_like_a_torn_tail(bool smallSegments)
+    public async Task A_flipped_byte_is_refused_unless_it_lies_in_the_last_batch_and_the_owner_lets_that_go(bool smallSegments)
     {
         WriteAheadLogOptions options = smallSegments ? LogSample.SmallSegments : LogSample.NoZeros;
         (MemoryDisk disk, List<LogModel> models, long lastBatchStart) = await WriteSampleAsync(options);
@@ -105,6 +128,7 @@ public sealed partial class WriteAheadLogDamageTests
                     damaged.Put(path, bytes);
                     if (path == disk.Segments()[^1] && offset >= lastBatchStart)
                     {
+                        await Assert.ThrowsAsync<LogCorruptException>(() => OpenedLog.OpenAsync(damaged, LogSample.OnlyCopy(options)));
                         await using OpenedLog log = await OpenedLog.OpenAsync(damaged, options);
                         Assert.Contains(LogModel.Of(log.Recovered).Describe(), lastBatch);
                         Assert.True(log.Recovered.BytesCut > 0);

@@ -30,7 +30,9 @@ public sealed class DeploymentTests : IDisposable
         Assert.Equal(Installed, command[0]);
 
         using var server = new ServerProcess(command[1..]);
-        await server.Listens;
+        await server.LogsAsync(line => line.EndsWith($"simgraph-server init --from 127.0.0.1:{_ports[0]}", StringComparison.Ordinal));
+        await ServerCommandLine.InitAsync(new("127.0.0.1", _ports[0]));
+        await server.Leads;
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
         Assert.StartsWith("<6>", server.Output, StringComparison.Ordinal);
         Assert.NotEmpty(Directory.GetFiles(data));

@@ -44,6 +44,7 @@ public sealed class DiscoveryServerTests : IDisposable
             await StartAsync(node, _addresses[Size + node - 1]);
         }
 
+        await ServerCommandLine.InitAsync(_addresses[Size]);
         await WriteToAllAsync();
         Assert.Equal(0, await _servers[2].TerminateAsync(Cancellation));
         _servers[2].Dispose();

@@ -56,6 +56,7 @@ public sealed class MemberCommandTests : IDisposable
             await StartAsync(node, founders: 3);
         }
 
+        await ServerCommandLine.InitAsync(_addresses[0]);
         await RunsAsync(0, "leader", "list");
         _servers[3].Kill();
         _servers[3].Dispose();
@@ -83,6 +84,7 @@ public sealed class MemberCommandTests : IDisposable
             await StartAsync(node, founders: 3);
         }
 
+        await ServerCommandLine.InitAsync(_addresses[0]);
         await AssertIsVoterAsync(3);
         foreach (ServerProcess server in _servers.Values)
         {

@@ -22,7 +22,8 @@ public sealed class ProtectedPublishingTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private string[] Node => ["--id", "1", "--data", PathOf("data"), "--member", $"1={_addresses.Server}"];
+    private string[] Node =>
+        ["--id", "1", "--data", FoundedFolder.At(PathOf("data"), _addresses.Server), "--member", $"1={_addresses.Server}"];
 
     public void Dispose()
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using SimGraph.Runtime.Network;
 using Xunit;
 
 namespace SimGraph.Tests.Server;
@@ -18,6 +19,9 @@ internal static class ServerCommandLine
 
         return start;
     }
+
+    public static Task InitAsync(NetworkAddress member) =>
+        AssertRunsAsync(0, "the cluster exists", "init", "--from", $"{member}", "--time-limit", "1h");
 
     /// <summary>Asserts the exit code and that the output contains the expected text. Returns stdout followed by stderr.</summary>
     public static async Task<string> AssertRunsAsync(int exitCode, string expected, params string[] args)

@@ -16,10 +16,12 @@ internal sealed class ServerProcess : IDisposable
     private ulong _ledTerm;
     private int _endedStreams;
 
+    /// <summary>A node that is the only member finds its cluster already founded.</summary>
     public ServerProcess(NodeId node, IReadOnlyDictionary<NodeId, NetworkAddress> members, string dataDirectory, params string[] more)
         : this(
             [
-                "--id", $"{node.Value}", "--data", dataDirectory, "--heartbeat-ms", "50", "--election-timeout-ms", "300",
+                "--id", $"{node.Value}", "--data", members.Count == 1 ? Founded(dataDirectory, members[node], more) : dataDirectory,
+                "--heartbeat-ms", "50", "--election-timeout-ms", "300",
                 .. members.SelectMany(static member => new[] { "--member", $"{member.Key.Value}={member.Value}" }), .. more,
             ])
     {
@@ -115,6 +117,9 @@ internal sealed class ServerProcess : IDisposable
     }
 
     public void Dispose() => _process.Dispose();
+
+    private static string Founded(string folder, NetworkAddress member, string[] options) =>
+        FoundedFolder.At(folder, member, options.SkipWhile(static word => word != "--cluster").ElementAtOrDefault(1) ?? "simgraph");
 
     private async Task ExplainCancellationAsync(Task waiting, string problem)
     {

@@ -25,6 +25,7 @@ public sealed class ServerProcessTests : IAsyncDisposable
         CancellationToken cancellationToken = TestContext.Current.CancellationToken;
         var acknowledged = new List<ElementId>();
         await StartAllAsync();
+        await ServerCommandLine.InitAsync(_members.Values.First());
         GraphClient client = NewClient();
         await WriteAsync(client, acknowledged, 40, cancellationToken);
         await await Task.WhenAny(_servers.Values.Select(server => server.Leads));

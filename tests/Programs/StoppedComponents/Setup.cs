@@ -51,6 +51,7 @@ internal sealed class Setup(HostedStopPlan plan, string secrets)
         Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(new NodeId(1), new NetworkAddress(host, 7000)),
         HeartbeatInterval = TimeSpan.FromMilliseconds(50),
         ElectionTimeout = TimeSpan.FromMilliseconds(250),
+        FoundsUntil = CancellationToken.None,
     };
 
     public static string Other(string host) => host == Self ? Peer : Self;

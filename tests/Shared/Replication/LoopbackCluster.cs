@@ -74,7 +74,7 @@ internal sealed class LoopbackCluster : IAsyncDisposable
 
     public async Task<ReplicaNode> StartAsync(int node, IReplicaObserver? observer = null, IPlatform? platform = null)
     {
-        var started = new ReplicaNode(platform ?? Platform(node), Options(node), observer);
+        var started = new ReplicaNode(platform ?? Platform(node), Options(node), observer).TellToFound();
         _nodes[node] = started;
         await started.StartAsync(TestContext.Current.CancellationToken);
         return started;

@@ -20,15 +20,16 @@ public sealed class NodeProcessTests : IDisposable
     public async Task A_confirmed_write_survives_a_kill_of_the_server()
     {
         using var node = new StringContent("""{"labels":["kept"]}""", Encoding.UTF8, "application/json");
-        using HttpResponseMessage created = await CallAndKillAsync(client => client.PostAsync("/nodes", node, Cancellation));
+        using HttpResponseMessage created =
+            await CallAndKillAsync(isNew: true, client => client.PostAsync("/nodes", node, Cancellation));
         created.EnsureSuccessStatusCode();
 
-        string stored = await CallAndKillAsync(client => client.GetStringAsync(created.Headers.Location, Cancellation));
+        string stored = await CallAndKillAsync(isNew: false, client => client.GetStringAsync(created.Headers.Location, Cancellation));
 
         Assert.Contains("\"labels\":[\"kept\"]", stored, StringComparison.Ordinal);
     }
 
-    private async Task<T> CallAndKillAsync<T>(Func<HttpClient, Task<T>> call)
+    private async Task<T> CallAndKillAsync<T>(bool isNew, Func<HttpClient, Task<T>> call)
     {
         string http = $"127.0.0.1:{_ports[1]}";
         string[] arguments =
@@ -45,6 +46,14 @@ public sealed class NodeProcessTests : IDisposable
         using Process server = Process.Start(ChildProcess.StartInfoOf(command))!;
         try
         {
+            if (isNew)
+            {
+                string[] init = [.. arguments[..2], "init", "--from", $"127.0.0.1:{_ports[0]}", "--time-limit", "1h"];
+                using Process founding = Process.Start(ChildProcess.StartInfoOf(command with { Arguments = init }))!;
+                await founding.WaitForExitAsync(Cancellation);
+                Assert.Equal(0, founding.ExitCode);
+            }
+
             await WaitUntilItLeadsAsync(server);
             using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri($"http://{http}") };
             return await call(client);

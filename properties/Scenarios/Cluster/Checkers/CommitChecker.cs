@@ -31,9 +31,6 @@ internal sealed class CommitChecker(ICheckedWorld world, DurableLogs logs, Follo
     /// <summary>The newest membership that some node knows to be committed; null before the first.</summary>
     public Membership? Membership { get; private set; }
 
-    /// <summary>Whether a command is committed. Every log that can win an election then shows that its cluster exists.</summary>
-    public bool HasCommand { get; private set; }
-
     /// <summary>The index of the entry that holds <see cref="Membership"/>.</summary>
     public ulong MembershipIndex { get; private set; }
 
@@ -88,7 +85,6 @@ internal sealed class CommitChecker(ICheckedWorld world, DurableLogs logs, Follo
             CheckQuorum(node, entry);
             _entries.Add(new CommittedEntry(entry.Term, hash) { By = node });
             CheckMembership(entry);
-            HasCommand |= entry.Kind == LogEntryKind.Command;
             world.Count("cluster.commits");
             FirstCommitted?.Invoke(entry);
             return;

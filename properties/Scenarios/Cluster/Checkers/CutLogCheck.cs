@@ -23,6 +23,18 @@ internal sealed class CutLogCheck(Machine machine)
         return new StartWatch(inner, () => Check(DiskPath.Join(options.LogDirectory, MarkFile.Name), events));
     }
 
+    /// <summary>A node repairs such a loss, which would hide an acknowledgement of entries that were never durable.</summary>
+    public void LossNoticed(bool isRolledBack)
+    {
+        _eventsBeforeLastRecovery = -1;
+        if (!isRolledBack)
+        {
+            machine.World.Fail(
+                ViolationClass.Safety, "log.acknowledged-entries-lost",
+                $"{machine.Name} lacks entries that its leader counts as acknowledged, although its folder is no older copy");
+        }
+    }
+
     private void Check(string markPath, long eventsBeforeRecovery)
     {
         ulong cutTerm = DurableMark.TryDecode(machine.Disk.Peek(markPath), markPath)?.Cut.Term ?? _cutTerm;

@@ -23,20 +23,26 @@ internal sealed class ChangeDraws(ClusterPlanner planner)
         [Move, Move, ReplaceDisk, ReplaceDisk, ReplaceDisk, MoveToNewDisk, MoveToNewDisk, Grow, Replace, Remove, NameUnknownNode],
     ];
 
+    private static readonly PlannedChange FirstGrowth = new(TimeSpan.Zero, Grow, Ordinal: 0);
     private static readonly ImmutableArray<ChangeKind> FollowUps = [ReplaceDisk, Move, Remove];
 
     /// <summary>A node that the operator has added has no list of members from which it could learn their new addresses.</summary>
     public ClusterPlan AddTo(ClusterPlan plan)
     {
         int family = planner.Draw("operator.family", Families.Length);
+        bool isLarge = family == Families.Length - 1;
+
+        // Many clusters begin as one node, whose options then name no other. Maneuvers need three voters from the start.
+        bool growsFirst = isLarge && plan.Maneuvers.Count == 0 && planner.Draw("operator.grows-first", 3) == 1;
         return plan.Under(Restrictions.KnownAddresses, plan.NodesMove).Admitting(Connections) with
         {
-            Nodes = family == Families.Length - 1 ? Math.Max(plan.Nodes, planner.Pick("operator.nodes", [3, 4, 5, 5])) : plan.Nodes,
+            Nodes = growsFirst ? 1 : isLarge ? Math.Max(plan.Nodes, planner.Pick("operator.nodes", [3, 4, 5, 5])) : plan.Nodes,
+            LateJoinAt = growsFirst ? TimeSpan.Zero : plan.LateJoinAt,
             Spares = 2,
             NodesMove = false,
             Operator = new OperatorPlan
             {
-                Changes = DrawChanges(plan, Families[family]),
+                Changes = [.. Enumerable.Repeat(FirstGrowth, growsFirst ? 2 : 0), .. DrawChanges(plan, Families[family])],
                 SharesAdministrator = planner.Draw("operator.shares-administrator", 4) == 1,
             },
         };

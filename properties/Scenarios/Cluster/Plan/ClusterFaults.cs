@@ -11,7 +11,7 @@ internal static class ClusterFaults
     public static ImmutableArray<MachineFaultKind> Scripted { get; } =
     [
         Crash, PowerLoss, PowerLossOfAll, Stop, Pause, CutOff, CutFromPeers, OneWayCut, Split, Clog, ClockJump, ClockDrift, DiskFull,
-        FailedFlush, StopOnHungDisk, StopWhileStarting, Suspend, StartTwice, FailingDevice, DnsFailure,
+        FailedFlush, StopOnHungDisk, StopWhileStarting, Suspend, StartTwice, FailingDevice, DnsFailure, Bufferbloat,
     ];
 
     /// <summary>Includes the kinds that only rare sites and starvation draw.</summary>

@@ -14,5 +14,8 @@ internal static class ClusterPresets
 
     /// <summary>Each function returns the preset's plan, given the ordinary plan of the seed and the source of named draws.</summary>
     public static ImmutableArray<Func<ClusterPlan, Func<string, int, int>, ClusterPlan>> All { get; } =
-        [Handover.Draw, DivergentLogs.Draw, SlowLinks.Draw, FullDisks.Draw, LostChanges.Draw];
+    [
+        Handover.Draw, DivergentLogs.Draw, SlowLinks.Draw, FullDisks.Draw, LostChanges.Draw,
+        LostFolders.OfFounder, LostFolders.OlderCopy, LostFolders.DeletedFiles,
+    ];
 }

@@ -35,6 +35,14 @@ internal static class SlowLinks
             Network = new NetworkOptions { BandwidthBytesPerSecond = BytesPerSecond, WindowBytes = drawn.Network.WindowBytes },
             RecoveryLoad = RecoveryLoad.SteadyWrites,
         };
+
+        // Buffers that hold the whole snapshot keep a ping behind it for longer than the limit of a write.
+        plan = draw("slow-links.buffers", 3) != 2 ? plan : plan with
+        {
+            Network = plan.Network with { WindowBytes = 4 << 20 },
+            SnapshotChunkBytes = Math.Min(plan.SnapshotChunkBytes, BytesPerSecond / 8),
+            Options = [new PlannedOption("Replica.WriteLimit", Percent: 50)],
+        };
         var grows = new OperatorPlan { Changes = [new(SafetyTime - Second, ChangeKind.Grow, 0)] };
         return draw("slow-links.learner", 2) == 1
             ? plan with { Nodes = 1 + draw("slow-links.nodes", 3), Spares = 1, Operator = grows }

@@ -31,17 +31,20 @@ internal sealed class OneNodeCluster(string name, NetworkAddress address)
         State = new() { Tree = new() { Folder = $"{folder}/state" } },
     };
 
-    /// <summary>Runs the node and a client for as long as the work lasts.</summary>
+    /// <summary>Runs the node and a client for as long as the work lasts. A folder that has a cluster must keep it.</summary>
     public async Task ServeAsync(IPlatform platform, ReplicaNode node, Func<GraphClient, Task> work, CancellationToken stop)
     {
         var client = new GraphClient(platform, Client);
+        var administrator = new ClusterAdministrator(platform, Client);
         try
         {
             await node.StartAsync(stop);
+            await administrator.FoundAsync(stop);
             await work(client);
         }
         finally
         {
+            await administrator.StopAsync();
             await client.StopAsync();
             await node.StopAsync();
         }

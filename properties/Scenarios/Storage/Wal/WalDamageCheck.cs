@@ -1,6 +1,8 @@
+using System.Buffers.Binary;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
@@ -17,9 +19,12 @@ internal sealed class WalDamageCheck(IPlatform platform, WriteAheadLogOptions op
             return false;
         }
 
-        // A folder of an older program has no mark, and after a power loss the mark lags. The log may then cut its tail, but must say so.
+        // A folder of an older program has no mark, and after a power loss the mark lags. The log may then cut a tail that looks torn, but
+        // must say so.
+        string segment = DiskPath.Join(options.Directory, (await platform.Disk.ListAsync(options.Directory, stop)).Last(IsSegment));
+        byte[]? before = Peek(segment);
         await platform.Disk.DeleteAsync(DiskPath.Join(options.Directory, "wal.mark"), stop);
-        if (await TryRecoverAsync(stop) is { } unmarked && !IsReportedCut(unmarked))
+        if (await TryRecoverAsync(stop) is { } unmarked && !(IsReportedCut(unmarked) && LooksTorn(before, Peek(segment))))
         {
             RequireEverything(unmarked);
         }
@@ -35,6 +40,27 @@ internal sealed class WalDamageCheck(IPlatform platform, WriteAheadLogOptions op
             RequireEverything(recovered);
         }
     }
+
+    private static bool IsSegment(string name) => SegmentName.TryParse(name, out _);
+
+    /// <summary>A torn record ends early or in zeros, or has a sector of zeros. The rule is stated here again, in a weaker form.</summary>
+    private static bool LooksTorn(byte[]? before, byte[]? after)
+    {
+        const int SectorBytes = 512;
+
+        // Only a file that has been truncated shows where the bad record began.
+        if (before is null || after is not { Length: var start } || !before.AsSpan().StartsWith(after)
+            || start + RecordHeader.Bytes > before.Length)
+        {
+            return true;
+        }
+
+        long end = start + RecordHeader.Bytes + (long)BinaryPrimitives.ReadUInt32LittleEndian(before.AsSpan(start + sizeof(uint)));
+        return end > before.Length || before[end - 1] == 0 || Enumerable.Range(start, (int)end - start)
+            .GroupBy(static at => at / SectorBytes).Any(sector => sector.All(at => before[at] == 0));
+    }
+
+    private byte[]? Peek(string path) => (platform as SimulatedPlatform)?.Machine.Disk.Peek(path);
 
     private bool IsReportedCut(LogRecovery recovered) => recovered.Cut.NeedsNewTerm && expected.Past.Exists(WalModel.Of(recovered).Holds);
 

@@ -103,7 +103,7 @@ public sealed class BackupIdentityTests
     [Fact]
     public void A_member_that_has_applied_nothing_is_not_backed_up() => Run(isRestored: false, async lab =>
     {
-        var node = new ReplicaNode(lab.Platform, ClusterAround.Options(1, founders: 3));
+        var node = new ReplicaNode(lab.Platform, ClusterAround.Options(1, founders: 3)).TellToFound();
         await node.StartAsync(None);
         var taker = new BackupTaker(lab.Platform, Lab.Options with { AllowsStale = true });
         BackupException refused = await Assert.ThrowsAsync<BackupException>(() => taker.TakeAsync(None));
@@ -143,7 +143,7 @@ public sealed class BackupIdentityTests
             {
                 LogDirectory = $"{folder}/node-1/log",
                 State = new StateMachineOptions { Tree = new LsmOptions { Folder = $"{folder}/node-1/state" } },
-            });
+            }).TellToFound();
             await Node.StartAsync(None);
             await platform.Clock.DelayAsync(options.ElectionTimeout * 4, None);
             Assert.True(Node.Status.Membership!.Cluster.IsKnown);

@@ -88,7 +88,7 @@ public sealed class RestoredClusterTests
             LogDirectory = $"{folder}/log",
             State = new StateMachineOptions { Tree = new LsmOptions { Folder = $"{folder}/state" } },
         });
-        await node.StartAsync(None);
+        await (folder == "first" ? node.TellToFound() : node).StartAsync(None);
         return node;
     }
 }

@@ -178,7 +178,8 @@ public sealed class StaleMemberTests
             Machine[] members = [.. cluster.Hosts.Select(host => world.AddMachine(host, new MachineOptions()))];
             foreach (Machine member in members)
             {
-                member.Boot((platform, stop) => ServeAsync(new ReplicaNode(platform, cluster.Member(member.Name)), stop));
+                member.Boot((platform, stop) =>
+                    ServeAsync(new ReplicaNode(platform, cluster.Member(member.Name)).TellToFound(CancellationToken.None), stop));
             }
 
             await WriteAsync(harness, cluster.Client(), 1);

@@ -295,7 +295,7 @@ public sealed class PublisherFaultTests
                 {
                     // One worker, so that the next write finds its connection open.
                     var publisher = new CommittedPublisher(platform, cluster.Publisher(host) with { ForwardersMax = 1 });
-                    var node = new ReplicaNode(platform, cluster.Member(host), publisher.Tap());
+                    var node = new ReplicaNode(platform, cluster.Member(host), publisher.Tap()).TellToFound(CancellationToken.None);
                     members.Add((machine, node));
                     await node.StartAsync(stop);
                     await publisher.StartAsync(node, stop);

@@ -62,6 +62,9 @@ internal sealed class ServerCluster : IAsyncDisposable
         try
         {
             await Task.WhenAll(nodes.Select(static node => node.StartAsync()));
+            await ServerProgram.RunAsync(
+                ["init", "--from", $"{cluster.AddressOf(1)}"], exitCode: 0, "the cluster exists", options.RecoveryTimeout,
+                CancellationToken.None);
             return cluster;
         }
         catch

@@ -50,7 +50,7 @@ internal sealed class SimGraphCluster : IMeasuredCluster
         foreach (NodeId node in cluster._members.Keys)
         {
             ProductionPlatform platform = cluster.Platform($"node-{node.Value}", sockets);
-            cluster.Nodes.Add(new ReplicaNode(platform, cluster.Options(node), observer(node, platform)));
+            cluster.Nodes.Add(new ReplicaNode(platform, cluster.Options(node), observer(node, platform)).TellToFound());
         }
 
         await Task.WhenAll(cluster.Nodes.Select(static node => node.StartAsync(CancellationToken.None)));

@@ -4,7 +4,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Cluster.Workloads.Damage;
 
-/// <summary>Bits that flip in the data folders of a minority, and the repair that the manual describes.</summary>
+/// <summary>Damage to the data folders of a minority, and the repair that the manual describes.</summary>
 internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
 {
     public static WorkloadKind Kind { get; } = new("damage", static plan => plan.Damage.Count > 0, static run => new DamageWorkload(run));
@@ -23,6 +23,9 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
     {
         foreach (ClusterNode node in Cluster.Nodes.Where(static node => node.Damage.Exists))
         {
+            await Run.WaitUntilAsync(
+                () => node.Damage.WithoutLog is not { IsAlive: true }, "liveness.runs-without-log",
+                () => $"n{node.Id} runs on, and writes to files of its log that have been deleted");
             ulong committed = Cluster.Commits.Newest;
             await Run.Steady.WriteDuringAsync(() => Run.WaitUntilAsync(
                 () => Cluster.Members.All(other => other.Damage.IsReported || Cluster.Commits.AppliedBy(other.Id) > committed)

@@ -325,9 +325,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     /// <summary>A node that has lost its disk and is not replaced yet.</summary>
     private ClusterNode? WithoutDisk => cluster.Nodes.FirstOrDefault(static node => node.LostFolder != 0);
 
-    private bool MayLoseDisk(Member victim) => !Restrictions.UnrecordedFolder.AppliesIf(victim.Incarnation == 0, world)
-        && !Restrictions.WipedFounders.AppliesIf(
-            cluster.Founders.Count(node => node.Id == victim.Id || node.LostFolder != 0) > cluster.Founders.Count / 2, world);
+    private bool MayLoseDisk(Member victim) => !Restrictions.UnrecordedFolder.AppliesIf(victim.Incarnation == 0, world);
 
     private bool MayDestroy(ClusterNode victim, Member[] present, Membership members) => !Restrictions.NeededFounder.AppliesIf(
         cluster.NeedsAbsentFounder([.. present.Select(NodeOf).Where(node => node != victim)], members.Voters.Length), world);
