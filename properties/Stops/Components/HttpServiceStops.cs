@@ -87,7 +87,7 @@ internal sealed class HttpServiceStops : DatabaseSubject
             _platform = platform;
             _owner = new TaskScope(platform.Tasks, Scope);
             _changes = new ChangeFeed(platform, _owner, applied: 0, new ChangeFeedOptions());
-            _node = new ReplicaNode(platform, ClusterAround.Options(1, 1), new ChangeTap(_changes));
+            _node = new ReplicaNode(platform, ClusterAround.Options(1, 1), new ChangeTap(_changes)).TellToFound();
             _service = new HttpService(platform, new HttpParts(_node, _changes), Options);
         }
 

@@ -44,21 +44,21 @@ internal sealed class NodeReadiness(ReplicaNode node, AuditLog? audit, RequestGa
 
     private static string? Founding(ReplicaStatus status)
     {
-        const string Remedy = "If one has lost its disk for good, start it on an empty folder";
         Membership members = status.Membership!;
         if (status.ExistingMember is { } existing)
         {
-            return $"the data folder is empty, and node {existing} belongs to an existing cluster, so this node creates none: start that "
-                + "cluster, and run 'simgraph-server member replace' if it does not take this node in";
+            return $"the data folder is empty, and node {existing} belongs to an existing cluster: start that cluster, and "
+                + "run 'simgraph-server member replace' if it does not take this node in";
         }
 
         if (members.Cluster.IsKnown && members.Voters.FirstOrDefault(static voter => voter.Incarnation == 0) is { } late)
         {
-            return $"node {late.Id} has not joined yet, so its vote counts only if all voters agree: start every voter. {Remedy}";
+            return $"node {late.Id} has not joined yet, so its vote counts only if all voters agree: start every voter. If one has lost "
+                + "its disk for good, start it on an empty folder";
         }
 
-        return status.IsFounded || members.Voters.Length < 2 ? null
-            : $"a new cluster starts only when the nodes {string.Join(", ", members.RequiredFounders)} are running. {Remedy}";
+        return status.Last.Index > 0 || members.Voters.IsEmpty ? null
+            : "the data folder is empty, so the node waits for its cluster. To create a new cluster, run 'simgraph-server init' once";
     }
 
     private static string UncertainLog(ulong term) =>

@@ -138,7 +138,8 @@ internal sealed class HttpLab
         {
             await using var feedScope = new TaskScope(platform.Tasks, "changes");
             await using var changes = new ChangeFeed(platform, feedScope, applied: 0, new ChangeFeedOptions { QueueMax = 4 });
-            var node = new ReplicaNode(platform, ConfigureNode(ClusterAround.Options(index + 1, Machines.Length)), new ChangeTap(changes));
+            var node = new ReplicaNode(platform, ConfigureNode(ClusterAround.Options(index + 1, Machines.Length)), new ChangeTap(changes))
+                .TellToFound(CancellationToken.None);
             await using var scope = new TaskScope(platform.Tasks, "audit");
             AuditLog audit = await AuditLog.OpenAsync(platform, scope, new AuditOptions(), stop);
             var parts = new HttpParts(node, changes) { Audit = audit, Tokens = Tokens is null ? null : () => Tokens };
