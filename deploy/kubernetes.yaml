@@ -1,5 +1,6 @@
 # A cluster of three nodes. Push the image of deploy/Containerfile to your registry, and replace YOUR-REGISTRY.
-# See docs/database/operations.md.
+# Then create the cluster, once: kubectl exec simgraph-0 -- simgraph-server init --from 127.0.0.1:9101
+# Do not make that a hook or a job, which could run again after volumes are lost. See docs/database/operations.md.
 apiVersion: v1
 kind: Service
 metadata: { name: simgraph }
