@@ -112,7 +112,8 @@ internal sealed class RandomFaultDraws(string profile, World world, TimeSpan dur
     private RandomFaultPlan WithLongOutages(MachineFaultKind[] kinds)
     {
         // To its peers, the three ways to be off are one kind of outage.
-        MachineFaultKind[] lasting = [.. kinds.Where(static kind => kind is not (WriteError or FailedFlush) && !FaultKinds.IsInstant(kind))
+        MachineFaultKind[] lasting = [.. kinds
+            .Where(static kind => kind is not (WriteError or FailedFlush or DeleteFiles) && !FaultKinds.IsInstant(kind))
             .SelectMany(static kind => Enumerable.Repeat(kind, kind is Pause or Suspend or CutOff or Partition ? 3 : 1))
             .Concat(options.Kinds.Where(static kind => kind == Clog))];
         List<MachineFault> faults = [.. AtTimes(kinds)];

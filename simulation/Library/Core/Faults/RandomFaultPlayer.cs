@@ -72,7 +72,7 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
             _ when FaultKinds.IsOfSystemCall(fault.Kind) => World.Interceptor!.Begin(fault.Kind, machine),
             _ => base.Begin(fault, machine),
         };
-        if (fault.Kind == StatError && machine.Process is { } affected)
+        if (fault.Kind is StatError or DeleteFiles && machine.Process is { } affected)
         {
             Supervise(affected);
         }
