@@ -85,6 +85,18 @@ public sealed class WebTests
     }
 
     [Fact]
+    public void A_scenario_may_dispose_a_client_that_a_machine_has_used_first() => Runs.Passing(static async (world, _) =>
+    {
+        using var http = new HttpClient();
+        world.AddMachine("server", new()).Boot(static (platform, stop) => Shop.Build(BuilderOn(platform), []).RunAsync(stop));
+        await Task.Delay(1000);
+        world.AddMachine("client", new()).Boot((_, stop) =>
+            Task.WhenAll(http.PostAsync("http://server/orders/first", null, stop), Task.Delay(Timeout.Infinite, stop)));
+        await Task.Delay(1000);
+        Assert.Equal(HttpStatusCode.OK, (await http.PostAsync("http://server/orders/second", null)).StatusCode);
+    });
+
+    [Fact]
     public void A_host_can_be_disposed_without_a_stop_and_keeps_the_port_of_its_settings() => Runs.Passing(static async platform =>
     {
         WebApplicationBuilder builder = BuilderOn(platform);

@@ -58,14 +58,18 @@ internal static class HttpDetours
         return result is not null;
     }
 
+    // A process closes only its own connections.
     [Detour(HandlerType, "Dispose")]
-    private static void Dispose(SocketsHttpHandler handler)
+    private static bool Dispose(SocketsHttpHandler handler)
     {
-        Run.Part<Handlers>().Unused.Remove(handler);
+        Handlers handlers = Run.Part<Handlers>();
+        handlers.Unused.Remove(handler);
         if (Run.Process.Part<OwnHandlers>().Remove(handler, out SocketsHttpHandler? own) && own != handler)
         {
             own.Dispose();
         }
+
+        return own != handler && handlers.Owned.TryGetValue(handler, out _);
     }
 
     // The proxy of the real computer does not exist in the world.
@@ -111,7 +115,11 @@ internal static class HttpDetours
         if (!known.TryGetValue(handler, out SocketsHttpHandler? own))
         {
             known[handler] = own = Run.Part<Handlers>().Unused.Remove(handler) || IsDisposed(handler) ? handler : new SocketsHttpHandler();
-            if (own != handler)
+            if (own == handler)
+            {
+                Run.Part<Handlers>().Owned.AddOrUpdate(handler, null);
+            }
+            else
             {
                 // CloneAndNormalize creates a missing container for cookies, and would share it with the original.
                 Settings.SetValue(own, CloneSettings.Invoke(InterceptedRun.Copy(Settings.GetValue(handler)!), null));
@@ -134,6 +142,9 @@ internal static class HttpDetours
     private sealed class Handlers
     {
         public HashSet<SocketsHttpHandler> Unused { get; } = [];
+
+        /// <summary>Those that a process has used itself, and not through a copy.</summary>
+        public ConditionalWeakTable<SocketsHttpHandler, object?> Owned { get; } = [];
 
         /// <summary>Whether the next call of <c>SendAsync</c> is that of the detour itself.</summary>
         public bool IsSending { get; set; }
