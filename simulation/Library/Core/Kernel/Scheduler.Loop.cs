@@ -182,7 +182,7 @@ internal sealed partial class Scheduler
     private void RunBusy()
     {
         const long FreeSteps = 10_000, TicksOfStep = TimeSpan.TicksPerMicrosecond;
-        (long work, _timedWork) = (1 + _world.ExtraWork - _timedWork, _world.ExtraWork);
+        (long work, _timedWork) = (1 + _world.ThreadWork - _timedWork, _world.ThreadWork);
         if (Steps - _idleStep > FreeSteps && _world.IsIntercepted)
         {
             Elapse(work * TicksOfStep);

@@ -169,7 +169,7 @@ public sealed partial class World
         Hash = Scheduler.Hash,
         Steps = Scheduler.Steps,
         EventsFired = Scheduler.EventsFired,
-        ExtraWork = ExtraWork,
+        ExtraWork = ExtraWork + ThreadWork,
         Preemptions = Preemptions,
         VirtualTime = Now,
         Violation = Violation is null ? null : WithoutSecrets(Violation),

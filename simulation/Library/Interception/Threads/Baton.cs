@@ -155,7 +155,7 @@ internal sealed class Baton(InterceptedRun run)
             World.Fail(ViolationClass.Liveness, "liveness.thread-limit", $"{World.DescribeRunner()} needs more than {ThreadsMax} threads");
         }
 
-        World.ExtraWork += WorkOfThread;
+        World.ThreadWork += WorkOfThread;
         _live.Add(_all[thread.Thread.ManagedThreadId] = thread);
         return thread;
     }
@@ -175,7 +175,7 @@ internal sealed class Baton(InterceptedRun run)
     private void SwitchTo(RunThread next)
     {
         RunThread self = EnsureSelf();
-        World.ExtraWork += WorkOfSwitch;
+        World.ThreadWork += WorkOfSwitch;
         World.Tasks!.Collect();
         using (new RealScope())
         {
