@@ -27,11 +27,13 @@ internal sealed class InterceptedRun : IInterception
 {
     // No real descriptor is this high. So a finalizer that uses a simulated handle has no effect on the real computer.
     private const int FirstHandle = 0x4000_0000, HandleStep = 4;
+    private const ulong SharedConstructor = ulong.MaxValue;
 
     private static readonly nint[] AllDetours = Prepare();
 
     private readonly List<(SafeHandle Handle, object Value)?> _handles = [];
     private readonly Dictionary<nint, object> _parts = [];
+    private readonly Dictionary<ulong, InterceptedRandom> _numbers = [];
     private Incarnation? _harness;
     private SharedKernel? _kernel;
 
@@ -43,7 +45,6 @@ internal sealed class InterceptedRun : IInterception
         (Preemptions, Stalls) = (new Preemptions(this), new Stalls(this));
         Pool = new PoolSteps(world, world.Tasks!);
         Continuations = new InlineContinuations(world, world.Tasks!);
-        Random = new InterceptedRandom(world.Options.Seed, () => Turn);
     }
 
     public static InterceptedRun Current => (InterceptedRun)PatchedRuntime.Current!;
@@ -66,7 +67,14 @@ internal sealed class InterceptedRun : IInterception
 
     public InlineContinuations Continuations { get; }
 
-    public InterceptedRandom Random { get; }
+    /// <summary>
+    /// Selects the random numbers and hash codes of the running code. Each static constructor has its own, because it must not shift those
+    /// of its caller: only the first run executes one that is shared, or that a shared cache of .NET stands in front of.
+    /// </summary>
+    public ulong Seed => World.Options.Seed ^ (StaticFields.IsInSharedInitializer ? SharedConstructor : Baton.EnsureSelf().Constructor);
+
+    public InterceptedRandom Random => Seed is var seed && _numbers.TryGetValue(seed, out InterceptedRandom? known) ? known
+        : _numbers[seed] = NewRandom(seed);
 
     /// <summary>The step on which random numbers depend. The removal of a preemption must not change those of all later steps.</summary>
     public long Turn => World.Scheduler.Turn - Stalls.Resumptions;
@@ -193,6 +201,8 @@ internal sealed class InterceptedRun : IInterception
         RuntimeMembers.Field(RuntimeMembers.Type(PatchedFiles.AlwaysType), PatchedFiles.RunField).SetValue(null, detours);
         return detours;
     }
+
+    private InterceptedRandom NewRandom(ulong seed) => new(seed, () => Turn);
 
     private (SafeHandle Handle, object Value)? EntryOf(nint number) =>
         number >= FirstHandle && (number - FirstHandle) / HandleStep is var index && index < _handles.Count ? _handles[(int)index] : null;

@@ -47,15 +47,15 @@ internal static class RandomDetours
     // A code depends on the seed, the step, and the position among the objects of its type in that step.
     private sealed class HashCodes
     {
-        private readonly Dictionary<nint, (long Turn, ulong Count)> _latest = [];
+        private readonly Dictionary<(nint Type, ulong Seed), (long Turn, ulong Count)> _latest = [];
 
         public ulong Next(nint methodTable)
         {
-            long turn = Run.World.Scheduler.Turn;
+            (long turn, ulong seed) = (Run.World.Scheduler.Turn, Run.Seed);
             ref (long Turn, ulong Count) latest =
-                ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(_latest, methodTable, out _);
+                ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(_latest, (methodTable, seed), out _);
             latest = (turn, latest.Turn == turn ? latest.Count + 1 : 1);
-            return StableHash.Mix(StableHash.Combine(StableHash.Combine(Run.World.Options.Seed, (ulong)turn), latest.Count));
+            return StableHash.Mix(StableHash.Combine(StableHash.Combine(seed, (ulong)turn), latest.Count));
         }
     }
 }

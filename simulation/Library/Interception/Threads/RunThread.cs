@@ -61,6 +61,9 @@ internal sealed class RunThread(Thread thread)
     /// <summary>Whether an inlined runtime-async method is suspending its caller, only to resume it in the right context.</summary>
     public bool IsReturning { get; set; }
 
+    /// <summary>The hash of the name of the class whose static constructor it runs; 0 if it runs none.</summary>
+    public ulong Constructor { get; set; }
+
     public HeldLocks Locks => field ??= new();
 
     /// <summary>The turn in which it has last continued after a preemption.</summary>
