@@ -36,13 +36,7 @@ public sealed class MemoryTests
         string address = string.Empty;
         Crash(() =>
         {
-            nint block = kind switch
-            {
-                "plain" => (nint)NativeMemory.Alloc((nuint)BlockBytes),
-                "aligned" => (nint)NativeMemory.AlignedAlloc((nuint)BlockBytes, 64),
-                "global" => Marshal.AllocHGlobal((nint)BlockBytes),
-                _ => (nint)NativeMemory.Realloc(NativeMemory.Alloc(1), (nuint)BlockBytes),
-            };
+            nint block = Allocate(kind, (nuint)BlockBytes);
             NativeMemory.Free(NativeMemory.Alloc(1));
             Array.ForEach([Marshal.AllocHGlobal(1)], Marshal.FreeHGlobal);
             address = $"{block:x}";
@@ -55,19 +49,25 @@ public sealed class MemoryTests
             range => Convert.ToUInt64(range[0], 16) <= (ulong)start && (ulong)(start + BlockBytes) <= Convert.ToUInt64(range[1], 16));
     }
 
-    [Fact]
-    public unsafe void Memory_that_the_test_can_reach_stays()
+    [Theory]
+    [InlineData("plain", 0, 1)]
+    [InlineData("plain", 0, 200_000)]
+    [InlineData("plain", 60 << 20, 1)]
+    [InlineData("zeroed", 60 << 20, 1)]
+    [InlineData("aligned", 60 << 20, 1)]
+    [InlineData("global", 60 << 20, 1)]
+    [InlineData("grown", 60 << 20, 1)]
+    public void Memory_that_the_test_can_reach_stays(string kind, int offset, int slots)
     {
-        List<nint> blocks = [];
+        object[] table = new object[slots];
         Crash(() =>
         {
-            blocks.Add((nint)NativeMemory.Alloc(64 << 20));
-            Marshal.WriteByte(blocks[0], 7);
+            table[^1] = Allocate(kind, 64 << 20) + offset;
+            Marshal.WriteByte((nint)table[^1], 7);
             return Task.CompletedTask;
         });
 
-        Assert.Equal(7, Marshal.ReadByte(blocks[0]));
-        NativeMemory.Free((void*)blocks[0]);
+        Assert.Equal(7, Marshal.ReadByte((nint)table[^1]));
     }
 
     [Fact]
@@ -79,6 +79,15 @@ public sealed class MemoryTests
         Assert.Equal("kept", _assigned[0].Target);
         _assigned[0].Free();
     }
+
+    private static unsafe nint Allocate(string kind, nuint bytes) => kind switch
+    {
+        "plain" => (nint)NativeMemory.Alloc(bytes / 8, 8),
+        "zeroed" => (nint)NativeMemory.AllocZeroed(bytes),
+        "aligned" => (nint)NativeMemory.AlignedAlloc(bytes, 64),
+        "global" => Marshal.AllocHGlobal((int)bytes),
+        _ => (nint)NativeMemory.Realloc(NativeMemory.Alloc(1), bytes),
+    };
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static WeakReference CrashHolding(string holder)

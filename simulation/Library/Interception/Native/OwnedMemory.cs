@@ -3,7 +3,7 @@
 // the threads of a crashed process run their finally blocks then.
 //
 // An object from outside the run may have got such memory, for example a buffer that has grown. So the run first looks through the objects
-// that the test has given to it. If they know any of the addresses, or if that cannot be told, it frees nothing.
+// that the test has given to it. If they point into any of the blocks, or if that cannot be told, it frees nothing.
 
 using System.Collections.Concurrent;
 using System.Reflection;
@@ -20,16 +20,16 @@ internal sealed unsafe class OwnedMemory
     private const string Native = "System.Runtime.InteropServices.NativeMemory", Marshaller = "System.Runtime.InteropServices.Marshal";
     private const int ObjectsMax = 100_000;
 
-    // An owner may keep only an address that it has aligned.
-    private const int AlignmentMax = 4096;
-
     // Any thread may free what a run has allocated, so this table belongs to the real process.
-    private static readonly ConcurrentDictionary<nint, (OwnedMemory Owner, Allocation Kind)> Live = [];
+    private static readonly ConcurrentDictionary<nint, (OwnedMemory Owner, Block Block)> Live = [];
 
     private static readonly bool HasUnseenOwners =
         PatchedRuntime.NamesIn("SimGraph.SharedAssemblies").Count + PatchedRuntime.NamesIn("SimGraph.NativeLibraries").Count > 0;
 
     private bool _hasAllocated;
+
+    // The size of the latest allocation. The program reports the address just afterwards.
+    private nuint _requested;
 
     /// <summary>Whether native code that outlives the run may have got one of the addresses.</summary>
     public bool IsLent { get; set; }
@@ -40,14 +40,14 @@ internal sealed unsafe class OwnedMemory
     /// <summary>Is called after the run, outside it.</summary>
     public void Release(Delegate scenario)
     {
-        (nint Address, Allocation Kind)[] left = !_hasAllocated ? []
-            : [.. Live.Where(one => one.Value.Owner == this && Live.TryRemove(one)).Select(static one => (one.Key, one.Value.Kind))];
+        Block[] left = !_hasAllocated ? []
+            : [.. Live.Where(one => one.Value.Owner == this && Live.TryRemove(one)).Select(static one => one.Value.Block)];
         if (left is [] || IsLent || MayKnow([scenario, .. Shared], left))
         {
             return;
         }
 
-        foreach ((nint address, Allocation kind) in left)
+        foreach ((nint address, _, Allocation kind) in left)
         {
             Free(address, kind);
         }
@@ -60,9 +60,28 @@ internal sealed unsafe class OwnedMemory
         {
             OwnedMemory owner = InterceptedRun.Current.Part<OwnedMemory>();
             using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-            (Live[KeyOf(address)], owner._hasAllocated) = ((owner, (Allocation)kind), true);
+            var block = new Block(KeyOf(address), kind == (int)Allocation.Handle ? 0 : owner._requested, (Allocation)kind);
+            (Live[block.Address], owner._hasAllocated) = ((owner, block), true);
         }
     }
+
+    // Every other overload ends in one of these.
+    [Detour(Native, "Alloc", IsExact = true)]
+    [Detour(Native, "AlignedAlloc")]
+    private static void NoteSize(nuint bytes) => InterceptedRun.Current.Part<OwnedMemory>()._requested = bytes;
+
+    [Detour(Native, "AllocZeroed")]
+    private static void NoteSize(nuint count, nuint bytes) => NoteSize(count * bytes);
+
+    [Detour(Native, "Realloc")]
+    [Detour(Native, "AlignedRealloc")]
+    private static void NoteNewSize(nint address, nuint bytes) => NoteSize(bytes);
+
+    [Detour(Marshaller, "AllocHGlobal")]
+    private static void NoteGlobalSize(nint bytes) => NoteSize((nuint)bytes);
+
+    [Detour(Marshaller, "ReAllocHGlobal")]
+    private static void NoteGlobalSize(nint address, nint bytes) => NoteSize((nuint)bytes);
 
     // A program's callback may also run outside its run, as when that closes its connections of SQLite.
     [Detour(PatchedFiles.HookType, "Free", IsAlways = true)]
@@ -106,13 +125,13 @@ internal sealed unsafe class OwnedMemory
         }
     }
 
-    private static bool MayKnow(object?[] roots, (nint Address, Allocation Kind)[] left)
+    private static bool MayKnow(object?[] roots, Block[] left)
     {
-        Array.Sort(left);
         nint[] starts = Array.ConvertAll(left, static one => one.Address);
-        bool IsLeft(nint number) => Array.BinarySearch(starts, KeyOf(number)) is var found && (found >= 0
-            || (~found > 0 && left[~found - 1] is { Kind: not Allocation.Handle } below && number - below.Address <= AlignmentMax));
-        return References.From(roots, static value => References.PartsOf(value).Take(ObjectsMax).Where(MayBeOfTest)).Index()
+        Array.Sort(starts, left);
+        bool IsLeft(nint number) => Array.BinarySearch(starts, KeyOf(number)) is var found
+            && (found >= 0 || (~found > 0 && left[~found - 1] is var below && (nuint)(number - below.Address) <= below.Bytes));
+        return References.From(roots, static value => References.PartsOf(value).Where(MayBeOfTest).Take(ObjectsMax)).Index()
             .Any(one => one.Index == ObjectsMax || NumbersIn(one.Item).Any(IsLeft));
     }
 
@@ -133,4 +152,6 @@ internal sealed unsafe class OwnedMemory
             : References.FieldsOf(value.GetType()).Where(static one => MayBeAddress(one.FieldType))
                 .Select(one => NumberOf(one.GetValue(value)));
     }
+
+    private readonly record struct Block(nint Address, nuint Bytes, Allocation Kind);
 }
