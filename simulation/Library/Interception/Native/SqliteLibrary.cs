@@ -34,12 +34,11 @@ internal sealed unsafe class SqliteLibrary
 
     public static SqliteLibrary Load(string name, Assembly caller)
     {
+        InterceptedRun run = InterceptedRun.Current;
         using var real = new RealScope();
         var library = new SqliteLibrary(NativeDetours.LoadReally(name, caller));
         library.GuardFileSystems();
-
-        // This makes the generator ask for its next key.
-        library.Call("sqlite3_randomness");
+        SqliteRandom.Begin(run, library);
         if ((int)library.Call("sqlite3_libversion_number") >= FirstVersionWithCallback
             && library.Export("sqlite3_test_control") is not 0 and nint control)
         {
