@@ -1,5 +1,6 @@
 using System.IO.Pipes;
 using System.Net.Sockets;
+using Microsoft.Win32.SafeHandles;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -12,6 +13,19 @@ public sealed class PipeTests : IDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
 
     private string Name => Path.Join(_folder, "name");
+
+    [Fact]
+    public void The_attributes_of_a_pipe_are_not_those_of_a_file() => Runs.Passing(static _ =>
+    {
+        SafeFileHandle.CreateAnonymousPipe(out SafeFileHandle reader, out SafeFileHandle writer);
+        using (reader)
+        using (writer)
+        {
+            File.SetLastWriteTimeUtc(reader, DateTime.UnixEpoch);
+        }
+
+        return Task.CompletedTask;
+    });
 
     [Fact]
     public void Each_process_has_its_own_named_pipes() => Runs.Passing(async (world, _) =>

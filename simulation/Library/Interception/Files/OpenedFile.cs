@@ -59,10 +59,10 @@ internal sealed class OpenedFile(MachineProgram program, HostedFile file, string
         : IsDevice && file.IsWritable ? new(MemoryDevices.Write(file.Path, bytes.Length), Work: null)
         : Pipe?.Write(bytes) ?? FileCalls.Overlay.Write(file, offset, bytes, mayBeShort: false);
 
-    /// <summary>Returns an errno, or 0.</summary>
+    /// <summary>Returns an errno, or 0. A pipe has no place on the disk, and keeps its attributes.</summary>
     public int ChangeAttributes(Action<DiskNode> change)
     {
         string place = (file.Inode is null ? null : MachineFiles.CurrentPathOf(program.Machine, file)) ?? file.Path;
-        return FileCalls.Overlay.ChangeAttributes(FileCalls.Overlay.NodeOf(file), place, change);
+        return Pipe is not null ? 0 : FileCalls.Overlay.ChangeAttributes(FileCalls.Overlay.NodeOf(file), place, change);
     }
 }
