@@ -1,9 +1,10 @@
 using System.ComponentModel.DataAnnotations;
+using System.Reflection;
 using Xunit;
 
 namespace SimGraph.Tests.Interception;
 
-/// <summary>A cache of .NET spares later runs the static constructors of the first. That changes nothing that a program sees.</summary>
+/// <summary>Later runs find full caches and optimized code. A program sees no difference from the first.</summary>
 public sealed class FirstRunTests
 {
     [Fact]
@@ -42,6 +43,16 @@ public sealed class FirstRunTests
         await Task.WhenAll(world.AddMachine("a", new()).Boot(DrawAsync).Exited, world.AddMachine("b", new()).Boot(DrawAsync).Exited);
         Assert.Equal(6, ids.Distinct().Count());
     });
+
+    // A background thread decides when the runtime optimizes a method, so this asks whether it may.
+    [Fact]
+    public void A_test_that_requests_a_collection_keeps_its_first_code()
+    {
+        static void Collect() => GC.Collect();
+        static void Call() => Collect();
+        static bool IsFixed(Delegate method) => method.Method.MethodImplementationFlags.HasFlag(MethodImplAttributes.NoOptimization);
+        Assert.Equal((true, true, false), (IsFixed(Collect), IsFixed(Call), IsFixed(Validate)));
+    }
 
     // The validator asks TypeDescriptor only once about each type.
     private static void Validate(object model) =>
