@@ -21,8 +21,9 @@ public sealed partial class Incarnation
     internal bool IsExcused(Exception exception) => MayFail && !IsDefect(exception) && !IsMisuse(exception.GetBaseException());
 
     // .NET itself has rejected a call, as when an error handler releases a semaphore twice. A store that has closed itself after an
-    // error rightly refuses further calls.
+    // error rightly refuses further calls. A store's own exception seems to come from .NET if it was put into a task.
     private static bool IsMisuse(Exception cause) => cause.TargetSite is { } thrower && DotNetCode.Includes(thrower.Module.Assembly)
+        && DotNetCode.Includes(cause.GetType().Assembly)
         && cause is not (IOException or UnauthorizedAccessException or OperationCanceledException or TimeoutException
             or ObjectDisposedException or ChannelClosedException or Win32Exception);
 
