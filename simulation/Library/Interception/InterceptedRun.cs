@@ -113,7 +113,7 @@ internal sealed class InterceptedRun : IInterception
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
     public static extern object Copy(object original);
 
-    public SchedulerEnd Drive(Func<SchedulerEnd> loop, Delegate scenario)
+    public SchedulerEnd Drive(Func<SchedulerEnd> loop)
     {
         _harness = World.Harness.Process;
         Preemptions.Begin();
@@ -131,7 +131,6 @@ internal sealed class InterceptedRun : IInterception
             Environment.ExitCode = Environment.ExitCode == 0 ? 0 : exitCode;
             IEnumerable<object?> owned = _parts.Values.Concat(_handles.Select(static one => one?.Value));
             owned.OfType<IDisposable>().ToList().ForEach(static one => one.Dispose());
-            Part<OwnedMemory>().Release(scenario);
             PatchedRuntime.CountRuns(-1);
         }
     }
@@ -200,7 +199,6 @@ internal sealed class InterceptedRun : IInterception
 
         // The static constructor of these detours must not need one of them.
         RuntimeHelpers.RunClassConstructor(typeof(LoadDetours).TypeHandle);
-        RuntimeHelpers.RunClassConstructor(typeof(OwnedMemory).TypeHandle);
         RuntimeMembers.Field(RuntimeMembers.Type(PatchedFiles.AlwaysType), PatchedFiles.RunField).SetValue(null, detours);
         return detours;
     }

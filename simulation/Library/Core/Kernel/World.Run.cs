@@ -88,7 +88,7 @@ public sealed partial class World
                     _mark.Value = this;
                     Harness.ExpectsFailure = ReportScenarioFailure;
                     Harness.Boot((platform, _) => scenario(this, platform));
-                    end = Interceptor?.Drive(RunScheduler, scenario) ?? RunScheduler();
+                    end = Interceptor?.Drive(RunScheduler) ?? RunScheduler();
                 },
                 null);
         }

@@ -44,12 +44,6 @@ internal sealed unsafe class SqliteCalls : IDisposable
             return answer;
         }
 
-        // Such a setting, for example a logger, belongs to the real process.
-        if (name is "config")
-        {
-            Run.Part<OwnedMemory>().IsLent = true;
-        }
-
         _hasBackup |= name is "backup_init";
         _hasBlob |= name is "blob_open";
         if (first != 0 && name is not ("backup_init" or "blob_open") && (name.StartsWith("backup_") || name.StartsWith("blob_")))

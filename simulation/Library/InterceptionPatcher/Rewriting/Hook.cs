@@ -60,10 +60,4 @@ internal enum Hook
 
     /// <summary><c>bool ()</c>: whether the run of this thread is over, and is ending its threads.</summary>
     HasRunEnded,
-
-    /// <summary><c>void (nint address, int kind)</c>: the program has allocated native memory or a GC handle.</summary>
-    Allocate,
-
-    /// <summary><c>void (nint address)</c>: it is about to free one.</summary>
-    Free,
 }

@@ -127,8 +127,6 @@ internal sealed class HookBridge
             Hook.DivertInitializer => [types.Boolean, TypeHandle],
             Hook.IsInRun or Hook.HasRunEnded => [types.Boolean],
             Hook.LeaveSqlite => [types.Void],
-            Hook.Allocate => [types.Void, types.IntPtr, types.Int32],
-            Hook.Free => [types.Void, types.IntPtr],
             Hook.NoteCall => [types.Void, types.Object, TypeHandle, types.String],
             Hook.Create or Hook.Write => [types.Void, types.Object],
             Hook.ShiftThreadId => [types.Int32, types.Int32],

@@ -9,9 +9,7 @@ internal interface IInterception
     nint[] Detours { get; }
 
     /// <summary>Runs the loop of the scheduler. If a step blocks, another thread continues the loop.</summary>
-    /// <param name="loop">The loop.</param>
-    /// <param name="scenario">Leads to the objects that the test shares with the run.</param>
-    SchedulerEnd Drive(Func<SchedulerEnd> loop, Delegate scenario);
+    SchedulerEnd Drive(Func<SchedulerEnd> loop);
 
     /// <summary>Is the first call of a process, and calls its program.</summary>
     Task StartAsync(Incarnation process, Func<Task> program);

@@ -128,11 +128,6 @@ internal abstract unsafe class StaticFields
     {
     }
 
-    /// <summary>Is called with each value that a field takes over from outside the run.</summary>
-    protected virtual void NoteShared(object? value)
-    {
-    }
-
     /// <summary>Blocks this thread while another runs the static constructor of a class.</summary>
     protected abstract void WaitFor(Type type, Func<bool> isReady);
 
@@ -223,7 +218,6 @@ internal abstract unsafe class StaticFields
             object?[]? assigned = null;
             RunShared(() => assigned = own.FindAssigned(index));
             (assigned is null ? null : Find(own.Fields[index]))?.SetValue(assigned![0], 0);
-            Array.ForEach(assigned ?? [], NoteShared);
         }
 
         Array.ForEach(own.IsOfUser ? state.Cells : [], static cell => cell?.KeepAsInitial());
