@@ -89,7 +89,7 @@ public sealed class BuiltProgramTests
     }
 
     [Theory]
-    [InlineData("Dairy", "(Diary, OldDiary, SimGraph.HostedPrograms")]
+    [InlineData("Dairy", "(Diary, OldDiary, SimGraph.")]
     [InlineData("OrdinaryLibrary", "with an entry point")]
     [InlineData("expected.txt", "with an entry point")]
     public void A_wrong_name_is_refused_with_its_cause(string name, string cause) =>

@@ -32,6 +32,7 @@ internal static unsafe class LibcFiles
         "fsync" or "fdatasync" or "close" when Marshalling.NumberOf(first) < 0 => static _ => Fail(ErrorNumber.BadDescriptor),
         "fsync" or "fdatasync" when IsSimulated(first) => static arguments => Use(arguments.Int(0), closes: false),
         "close" when IsSimulated(first) => static arguments => Use(arguments.Int(0), closes: true),
+        "flock" when IsSimulated(first) => static arguments => Lock(HandleOf(arguments.Int(0))!, arguments.Int(1)),
         _ => null,
     };
 
@@ -112,6 +113,17 @@ internal static unsafe class LibcFiles
         (closes ? static one => one.Dispose() : (Action<SafeFileHandle>)RandomAccess.FlushToDisk)(handle);
         return 0;
     });
+
+    private static int Lock(SafeFileHandle handle, int operation)
+    {
+        const int WithoutWaiting = 4;
+        OpenedFile open = FileDetours.Find(handle) ?? Run.Part<RealReaders>().Find(handle)!;
+        FileLocks locks = open.Program.Shared.Locks;
+        return Run.Waits.Wait(
+            "the lock of a file", (operation & WithoutWaiting) != 0 ? TimeSpan.Zero : Timeout.InfiniteTimeSpan,
+            () => locks.TryChange(open.Program, open.File, operation), () => locks.IsFree(open.Program, open.File, operation),
+            isInterruptible: false) ? 0 : Fail(ErrorNumber.TryAgain);
+    }
 
     private static int Try(Func<int> call)
     {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Posix;
@@ -22,6 +23,7 @@ internal static unsafe class LibcProcess
         "sched_getcpu" => static _ => Thread.GetCurrentProcessorId(),
         "gethostname" when IsBuffer(first) => static arguments => CopyName(new(arguments.Bytes(0), arguments.Count(1))),
         "time" => ReadSeconds,
+        "clock_gettime" when OperatingSystem.IsLinux() => ReadClock,
         "uname" when OperatingSystem.IsLinux() && IsBuffer(first) => DescribeSystem,
         "sysconf" when OperatingSystem.IsLinux() && Marshalling.NumberOf(first) is ConfiguredProcessors or OnlineProcessors =>
             static _ => Environment.ProcessorCount,
@@ -96,6 +98,25 @@ internal static unsafe class LibcProcess
     {
         long seconds = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
         return arguments[0] == 0 ? seconds : *(long*)arguments[0] = seconds;
+    }
+
+    private static long ReadClock(NativeArguments arguments)
+    {
+        const int Wall = 0, OfProcess = 2, OfThread = 3, CoarseWall = 5;
+        long ticks = arguments.Int(0) switch
+        {
+            Wall or CoarseWall => (DateTime.UtcNow - DateTime.UnixEpoch).Ticks,
+            OfProcess or OfThread => Environment.CpuUsage.TotalTime.Ticks,
+            _ => Stopwatch.GetElapsedTime(startingTimestamp: 0).Ticks,
+        };
+        if (arguments[1] == 0)
+        {
+            return LibcFiles.Fail(LibcFiles.BadAddress);
+        }
+
+        long* time = (long*)arguments.Bytes(1);
+        (time[0], time[1]) = (ticks / TimeSpan.TicksPerSecond, ticks % TimeSpan.TicksPerSecond * TimeSpan.NanosecondsPerTick);
+        return 0;
     }
 
     // The second field is the name of the host.
