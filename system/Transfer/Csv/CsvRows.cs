@@ -54,6 +54,9 @@ internal sealed class CsvRows : IDisposable
     /// <summary>The number of rows so far that repeat the header, as in files that were joined.</summary>
     public long Headers { get; private set; }
 
+    /// <inheritdoc cref="HeaderRow.IsAssumed"/>
+    public bool IsHeaderAssumed => _header is { IsAssumed: true };
+
     /// <summary>Whether the comments above the table call the graph undirected.</summary>
     public bool IsUndirected { get; }
 

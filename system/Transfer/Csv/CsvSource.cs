@@ -40,9 +40,15 @@ internal sealed partial class CsvSource(ImportFile file, ColumnKinds kinds) : Im
         }
 
         bool hasQuestions = _directions.Count > 0 || Array.Exists(_plain, static column => column is not null);
+        (long Line, int Cells) words = default;
         for (bool isFirst = true; hasQuestions && rows.Read(); isFirst = false)
         {
             CheckWidth(header, rows, isFirst);
+            if (isFirst && !Enumerable.Range(0, rows.Count).Any(i => CsvHeader.IsNumber(rows[i])))
+            {
+                words = (rows.Line, Enumerable.Range(0, rows.Count).Count(i => !rows.IsEmpty(i)));
+            }
+
             for (int i = 0; i < rows.Count; i++)
             {
                 _plain[i]?.Survey(rows[i], rows.Line);
@@ -50,6 +56,15 @@ internal sealed partial class CsvSource(ImportFile file, ColumnKinds kinds) : Im
             }
 
             yield return null;
+        }
+
+        // One word above numbers may be a missing value, unless it is all that the row has.
+        if (words.Cells > 0 && _plain.Count(column => column?.HasTextOnlyIn(words.Line) is true) >= Math.Min(words.Cells, 2))
+        {
+            throw new ImportException(
+                File.Name, words.Line,
+                "the row has words where all others have numbers, like a row of units or a second header: delete it, or move it down if it "
+                    + "is data");
         }
 
         foreach (DirectionColumn column in _directions.Values)
@@ -92,6 +107,12 @@ internal sealed partial class CsvSource(ImportFile file, ColumnKinds kinds) : Im
         {
             Ignore("comment lines", rows.Comments);
             Ignore("rows that repeat the header", rows.Headers);
+            if (rows.IsHeaderAssumed)
+            {
+                string names = string.Join(',', header.Columns.Select(static column => column.Name));
+                Ignore($"first rows that look like the others, and were taken for the header: '{names}'");
+            }
+
             _repeatsHeader = rows.Headers > 0;
             foreach (string options in header.Columns.Select(static column => column.IgnoredOptions).OfType<string>())
             {

@@ -1,6 +1,6 @@
 // Nothing marks the header of a CSV file. A file may lack it, and files that were joined have one each. Both show when the first row is
 // compared with the others. Only an exact repetition is certain, so a file with any other sign is refused, and one edit of the header
-// settles the question.
+// settles the question. Above plain texts, names and data look alike, so the import reports what it has taken for the header.
 
 using System.Globalization;
 using System.Text.RegularExpressions;
@@ -14,6 +14,7 @@ internal sealed partial class HeaderRow(string[] cells, CsvHeader header)
 
     private readonly HashSet<string> _names = new(cells.Select(NameOf), StringComparer.OrdinalIgnoreCase);
     private readonly bool _beginsWithEnds = header.HasEdges && CsvDialects.BeginsWithEnds(cells);
+    private bool _isConfirmed;
 
     /// <summary>The forms of the names that may be values. A role, a type or a series such as 2019, 2020 shows a real header.</summary>
     private string?[] Forms => field ??= Array.Exists(header.Columns, static one => one.IsTyped || !IsPlain(one.Role)) ? []
@@ -21,13 +22,16 @@ internal sealed partial class HeaderRow(string[] cells, CsvHeader header)
             ? [.. cells.Select(static cell => CsvHeader.IsNumber(cell) ? null : FormOf(cell))]
             : [.. cells.Select(FormOf)];
 
+    /// <summary>Whether nothing so far tells the header from a row: it has no role or type, and stands above texts only.</summary>
+    public bool IsAssumed => !_isConfirmed && Forms.Length > 0;
+
     /// <summary>Whether the current row is this header once more.</summary>
     /// <exception cref="FormatException">The row seems to be another header.</exception>
     public bool IsRepeatedBy(CsvRows rows)
     {
         string first = rows[0];
         bool beginsFile = first.StartsWith(ByteOrderMark) || (_beginsWithEnds && rows.Count > 1 && first is [>= 'A', ..]
-            && CsvDialects.BeginsWithEnds([first, rows[1]]));
+            && !Digits().IsMatch(first) && CsvDialects.BeginsWithEnds([first, rows[1]]));
         if (!beginsFile && !IsName(first) && !IsName(rows[rows.Count - 1]))
         {
             return false;
@@ -55,7 +59,9 @@ internal sealed partial class HeaderRow(string[] cells, CsvHeader header)
         for (int i = 0; i < Forms.Length && i < rows.Count; i++)
         {
             string cell = rows[i].Trim();
-            int like = Forms[i] is { } form && form == FormOf(cell) ? i
+            string? form = FormOf(cell);
+            _isConfirmed |= IsValue(form) && !IsValue(Forms[i]);
+            int like = form is not null && form == Forms[i] ? i
                 : IsName(cell) ? Array.FindIndex(cells, name => name.Trim() == cell)
                 : -1;
             if (like >= 0 && Forms[like] is not null)
@@ -68,6 +74,8 @@ internal sealed partial class HeaderRow(string[] cells, CsvHeader header)
     }
 
     private static bool IsPlain(CsvRole role) => role is CsvRole.Property or CsvRole.Unnamed;
+
+    private static bool IsValue(string? form) => form is "@" or "True" or ['0', ..];
 
     private static string NameOf(string cell) => cell.TrimStart(ByteOrderMark, '#', '%').Trim();
 

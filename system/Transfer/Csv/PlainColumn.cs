@@ -29,6 +29,7 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator, Func
     private readonly (string Cell, long Line)?[] _first = new (string, long)?[(int)Form.Text + 1];
     private long _numbers;
     private long _gaps;
+    private long _texts;
     private int _decimalsMin = int.MaxValue;
 
     /// <summary>The cell with the most decimals among those that end with a zero.</summary>
@@ -125,6 +126,7 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator, Func
         string text = cell.Length > LengthMax ? cell : Normalized(cell);
         Form form = cell.Length > LengthMax ? Form.Text : FormOf(text);
         _first[(int)form] ??= (cell[..Math.Min(cell.Length, LengthMax)], line);
+        _texts += form == Form.Text ? 1 : 0;
         _gaps += form == Form.Gap ? 1 : 0;
         _numbers += form is Form.Gap or Form.Text or Form.Plus or Form.Infinite or Form.Accounting ? 0 : 1;
         if (form is Form.Integer or Form.Point or Form.PointOrGroup && column.Kind != CellKind.Number
@@ -133,6 +135,9 @@ internal sealed partial class PlainColumn(CsvColumn column, char separator, Func
             SurveyDecimals(text, line);
         }
     }
+
+    /// <summary>Whether the column has numbers, and one text, which is in this line.</summary>
+    public bool HasTextOnlyIn(long line) => _numbers > 0 && _texts == 1 && _first[(int)Form.Text]?.Line == line;
 
     /// <summary>Reads a cell of a column that has numbers; null if it stands for no value.</summary>
     /// <exception cref="FormatException">The number is too large.</exception>

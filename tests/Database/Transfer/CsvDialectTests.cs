@@ -95,6 +95,20 @@ public sealed class CsvDialectTests
         ],
         (await ImportAsync("a,b,c:string\n1,2,3\nNA,8S,4\n")).Ignored);
 
+    [Theory]
+    [InlineData("ann,bob\ncy,dan\n", true)]
+    [InlineData("ann,bob\n", true)]
+    [InlineData("ann,1 Main St\ncy,20 High St\n", true)]
+    [InlineData("name,born\nAda,1815-12-10\n", false)]
+    [InlineData("name:string,city\nAda,Bath\n", false)]
+    public async Task A_header_that_nothing_tells_from_a_row_is_reported(string file, bool isReported) => Assert.Equal(
+        isReported ? [$"0.csv: 1 first rows that look like the others, and were taken for the header: '{file.Split('\n')[0]}'"] : [],
+        (await ImportAsync(file)).Ignored);
+
+    [Fact]
+    public async Task Numbered_ends_are_no_header() =>
+        Assert.Equal(["id=node1", "id=node2", "0>1 edge"], (await ImportAsync("source,target\nnode1,node2\n")).Elements);
+
     [Fact]
     public async Task Uneven_notations_of_numbers_are_reported() => Assert.Equal(
         [
@@ -118,7 +132,7 @@ public sealed class CsvDialectTests
     [InlineData("zip\n10115\n", "zip\n01067\n", "zip=10115|zip=01067")]
     [InlineData("zip\n01067\n", "zip\n10115\n", "zip=01067|zip=10115")]
     [InlineData("zip\n10115\n", "zip:string\n20095\n", "zip=10115|zip=20095")]
-    [InlineData("n\nNA\n", "n\n7\n", "|n=int64:7")]
+    [InlineData("n,k:int\nNA,\n", "n\n7\n", "|n=int64:7")]
     public async Task A_column_has_one_kind_in_all_files(string first, string second, string expected)
     {
         (string[] elements, string[] ignored) = await ImportAsync(first, second);
@@ -146,7 +160,7 @@ public sealed class CsvDialectTests
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
 
         ImportSummary summary = await TransferFiles.ImportAsync(
-            store, TransferFiles.Of("a.csv", "size\n42\n", "Shoe"), TransferFiles.Of("b.csv", "size\nXL\n", "Shirt"));
+            store, TransferFiles.Of("a.csv", "size\n42\n", "Shoe"), TransferFiles.Of("b.csv", "size,k:int\nXL,\n", "Shirt"));
 
         Assert.Equal([":Shoe size=int64:42", ":Shirt size=XL"], await TransferFiles.DescribeAsync(store));
         Assert.Equal([new("a.csv", "differences between the numbers of column 'size' and its texts in b.csv", 1)], summary.Ignored);
@@ -237,6 +251,8 @@ public sealed class CsvDialectTests
     [InlineData("a.csv", "1,Ada\n2,Charles\n", "line 1: the first row begins with a number, so the header seems to be missing")]
     [InlineData("a.csv", "Oslo,road,Bergen\nBergen,road,Molde\n", "line 2: the row has most cells of the first, so the header seems")]
     [InlineData("a.csv", "ann,bob\ncy,dan\nbob,eve\n", "line 3: 'bob' in the first row looks like 'bob'")]
+    [InlineData("a.csv", "name,height,mass\ntext,cm,kg\nAda,170,60\n", "line 2: the row has words where all others have numbers")]
+    [InlineData("a.csv", "name,area\n,m2\nOslo,454\n", "line 2: the row has words where all others have numbers")]
     [InlineData("a.csv", "u1,u2\nu3,u4\n", "line 2: 'u1' in the first row looks like 'u3'")]
     [InlineData("a.csv", "Ada,1815,1852\nMary,1780,1872\n", "line 2: '1815' in the first row looks like '1780'")]
     [InlineData("a.csv", "Ada,ada@a.example\nMary,mary@b.example\n", "line 2: 'ada@a.example' in the first row looks like")]
