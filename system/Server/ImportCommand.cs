@@ -37,9 +37,11 @@ internal sealed class ImportCommand : Command
         Description = "With --key: the end of an edge becomes a node if none has its key.",
     };
 
-    private readonly Option<bool> _addEdges = new("--add-edges")
+    private readonly Option<EdgeRule> _edges = new("--edges")
     {
-        Description = "With --key: add an edge even if the graph has one with the same ends, type and properties.",
+        HelpName = "match|update|add",
+        Description = "With --key: a row matches an equal edge, and is refused if its ends have a different one of its type. "
+            + "'update' corrects that edge instead; 'add' adds every row.",
     };
 
     private readonly ClusterArguments _cluster = new("--to");
@@ -51,7 +53,7 @@ internal sealed class ImportCommand : Command
         Options.Add(_name);
         Options.Add(_key);
         Options.Add(_createEnds);
-        Options.Add(_addEdges);
+        Options.Add(_edges);
         _cluster.AddTo(this);
         SetAction(
             (parsed, cancellationToken) => JobProcess.RunAsync((logging, token) => RunAsync(parsed, logging, token), cancellationToken));
@@ -62,7 +64,7 @@ internal sealed class ImportCommand : Command
         ImportFile[] files = [.. parsed.GetValue(_files)!.Select(FileOf)];
         ImportKeys? keys = ImportKeys.Parse(
             parsed.GetValue(_key) is [_, ..] named ? string.Join(',', named) : null, parsed.GetValue(_createEnds),
-            parsed.GetValue(_addEdges));
+            parsed.GetValue(_edges));
         var options = new ClientOptions
         {
             Addresses = _cluster.Addresses(parsed),

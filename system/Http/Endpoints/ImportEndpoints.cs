@@ -21,7 +21,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
     [
         new("POST", "/import", ImportAsync)
         {
-            Parameters = ["format", "label", "key", "create-ends", "add-edges", "name"],
+            Parameters = ["format", "label", "key", "create-ends", "edges", "name"],
             IsStream = true,
         },
         new("GET", "/imports", ListAsync),
@@ -30,8 +30,9 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
     private async Task ImportAsync(HttpCall call)
     {
         FileFormat format = ExportEndpoints.FormatOf(call);
-        bool Flag(string name) => call.Choice(name, ("false", false), ("true", true));
-        ImportKeys? keys = HttpCall.Checked(() => ImportKeys.Parse(call.Text("key"), Flag("create-ends"), Flag("add-edges")));
+        bool createsEnds = call.Choice("create-ends", ("false", false), ("true", true));
+        EdgeRule edges = call.Choice("edges", ("match", EdgeRule.Match), ("update", EdgeRule.Update), ("add", EdgeRule.Add));
+        ImportKeys? keys = HttpCall.Checked(() => ImportKeys.Parse(call.Text("key"), createsEnds, edges));
         var running = new RunningImport(call.Text("name"));
         var connection = new PooledConnection(clients, platform.Probes);
         int slot = TakeSlot(running);

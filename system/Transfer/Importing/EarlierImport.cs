@@ -14,10 +14,12 @@ internal static class EarlierImport
     public static async Task<ImportRecord> OpenAsync(
         IGraphConnection connection, ImportPlan plan, string hash, CancellationToken cancellation)
     {
+        bool isList = plan is { EdgeLists.Count: > 0, Nodes: > 0 };
+        ElementId claim = default;
         while (true)
         {
             // The nodes are read first: if a concurrent import of the same files has written them, its record then counts them.
-            bool isAmbiguous = plan is { EdgeLists.Count: > 0, Nodes: > 0 } && await HasNodesAsync(connection, cancellation);
+            bool isAmbiguous = isList && await HasNodesAsync(connection, cancellation);
             ImportRecord? own = await ImportRecord.FindAsync(connection, hash, cancellation);
             if (own is not null)
             {
@@ -37,12 +39,20 @@ internal static class EarlierImport
                         + "--create-ends (create-ends=true) if some of them are new");
             }
 
-            if (own is not null)
+            if (own is null)
+            {
+                await ImportRecord.CreateAsync(connection, hash, cancellation);
+            }
+            else if (!isList || own.Elements > 0 || own.Id == claim)
             {
                 return own;
             }
-
-            await ImportRecord.CreateAsync(connection, hash, cancellation);
+            else
+            {
+                // An edge list needs an empty graph. An older import has now either written, which the next round sees, or never will.
+                await own.DiscardUnstartedAsync(cancellation);
+                claim = own.Id;
+            }
         }
     }
 

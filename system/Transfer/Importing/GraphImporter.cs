@@ -26,6 +26,7 @@ internal sealed class GraphImporter(
     private const int HashBlockBytes = 4096;
     private long _nodes;
     private long _edges;
+    private bool _isChecking;
 
     /// <summary>Memory for the ids of all nodes. Files that need more are refused.</summary>
     public long IdBytesMax { get; init; } = long.MaxValue;
@@ -46,7 +47,7 @@ internal sealed class GraphImporter(
         await IndexBuild.CheckValuesAsync(connections[0], plan, cancellationToken);
         List<IgnoredCount> differences = await plan.Kinds.CompareAsync(connections[0], cancellationToken);
         ImportSummary summary = new(plan.Nodes, plan.Edges, [.. plan.Ignored, .. differences]);
-        ImportRecord? record = Keys is { AddsEdges: false } ? null
+        ImportRecord? record = Keys is { Edges: not EdgeRule.Add } ? null
             : await EarlierImport.OpenAsync(connections[0], plan, await HashAsync(files, name, cancellationToken), cancellationToken);
         foreach (IndexDefinition index in plan.Indexes)
         {
@@ -62,21 +63,36 @@ internal sealed class GraphImporter(
     private async Task<ImportSummary> MatchAsync(
         ImportSummary summary, ImportKeys keys, ImportPlan plan, ElementId[] nodes, CancellationToken cancellationToken)
     {
-        GraphLookup graph = new(connections);
-        KeyedWriter writer = new(connections[0], graph, keys, nodes, batchOperations, () => Report(plan));
+        GraphLookup graph = new(connections, keys);
+        EdgeMatcher edges = new(graph, keys.Edges, plan.Edges);
+        KeyedWriter writer = new(connections[0], graph, edges, keys, nodes, batchOperations, () => Report(plan));
+        await writer.StartAsync(cancellationToken);
 
         // An end that no row can provide is looked up first, so that a wrong one leaves the graph unchanged.
         HashSet<string> provided = [.. plan.NodeKeys.Select(static key => key.Text)];
-        await graph.FindEndsAsync(plan, keys, nodes, key => !keys.CreatesEnds && !provided.Contains(key.Text), cancellationToken);
-        await WriteNodesAsync(plan, writer, cancellationToken);
-        foreach ((ImportFile file, string id, long line) in keys.CreatesEnds ? plan.OtherEnds : [])
+        await graph.FindEndsAsync(plan, nodes, key => !keys.CreatesEnds && !provided.Contains(key.Text), cancellationToken);
+        foreach (KeyedPass pass in (KeyedPass[])[KeyedPass.Find, KeyedPass.Write])
         {
-            await writer.AddEndAsync(file, id, line, cancellationToken);
+            writer.Begin(pass, ElementKind.Node);
+            (_nodes, _isChecking) = (0, pass != KeyedPass.Write);
+            await WriteNodesAsync(plan, writer, cancellationToken);
+            foreach ((ImportFile file, string id, long line) in keys.CreatesEnds ? plan.OtherEnds : [])
+            {
+                await writer.AddEndAsync(file, id, line, cancellationToken);
+            }
+
+            await writer.FinishAsync(cancellationToken);
         }
 
-        await writer.FinishAsync(cancellationToken);
-        await graph.FindEndsAsync(plan, keys, nodes, static _ => true, cancellationToken);
-        await (keys.AddsEdges ? Task.CompletedTask : WriteEdgesAsync(plan, nodes, writer, cancellationToken));
+        await graph.FindEndsAsync(plan, nodes, static _ => true, cancellationToken);
+        foreach (KeyedPass pass in keys.Edges == EdgeRule.Add ? [] : Enum.GetValues<KeyedPass>())
+        {
+            writer.Begin(pass, ElementKind.Edge);
+            (_edges, _isChecking) = (0, pass != KeyedPass.Write);
+            bool isNeeded = pass != KeyedPass.Check || edges.HasDoubts;
+            await (isNeeded ? WriteEdgesAsync(plan, nodes, writer, cancellationToken) : Task.CompletedTask);
+        }
+
         return summary with { Added = writer.Added, Matched = writer.Matched, Index = await writer.CompleteAsync(cancellationToken) };
     }
 
@@ -215,5 +231,5 @@ internal sealed class GraphImporter(
     }
 
     private void Report(ImportPlan plan) =>
-        progress?.Report(new ImportProgress(IsChecking: false, _nodes, _edges, plan.Nodes, plan.Edges));
+        progress?.Report(new ImportProgress(_isChecking, _nodes, _edges, plan.Nodes, plan.Edges));
 }

@@ -8,9 +8,9 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Transfer.Importing;
 
 /// <summary>Looks up nodes by their keys, and edges by their ends.</summary>
-internal sealed class GraphLookup(IReadOnlyList<IGraphConnection> connections)
+internal sealed class GraphLookup(IReadOnlyList<IGraphConnection> connections, ImportKeys keys)
 {
-    private const int EndsPerRound = 1024;
+    private const int RehearsedRows = 1024;
 
     private static readonly Comparer<PropertyValue> ByValue = Comparer<PropertyValue>.Create(PropertyOrder.Compare);
 
@@ -20,105 +20,124 @@ internal sealed class GraphLookup(IReadOnlyList<IGraphConnection> connections)
 
     /// <summary>Fills in the nodes of those of the plan's other ends that are still unknown, and whose keys are due.</summary>
     /// <exception cref="ImportException">An end names no node, or several.</exception>
-    public async Task FindEndsAsync(
-        ImportPlan plan, ImportKeys keys, ElementId[] nodes, Predicate<NodeKey> isDue, CancellationToken cancellation)
-    {
-        foreach (int[] round in Enumerable.Range(plan.Nodes, plan.OtherEnds.Count).Where(end => nodes[end] == default).Chunk(EndsPerRound))
+    public Task FindEndsAsync(ImportPlan plan, ElementId[] nodes, Predicate<NodeKey> isDue, CancellationToken cancellation) =>
+        ForEachAsync(plan.OtherEnds.Count, async (connection, i) =>
         {
-            var refusals = new ImportException?[round.Length];
-            await ForEachAsync(round.Length, async (connection, i) =>
+            (ImportFile file, string id, long line) = plan.OtherEnds[i];
+            if (nodes[plan.Nodes + i] == default && keys.KeysOf(file, id, line) is var wanted && Array.TrueForAll(wanted, isDue))
             {
-                (ImportFile file, string id, long line) = plan.OtherEnds[round[i] - plan.Nodes];
-                NodeKey[] wanted = keys.KeysOf(file, id, line);
-                if (Array.TrueForAll(wanted, isDue))
-                {
-                    SortedDictionary<ElementId, PropertyValue> found = await FindAsync(connection, wanted, cancellation);
-                    nodes[round[i]] = found.Keys.FirstOrDefault();
-                    refusals[i] = found.Count == 1 ? null : new ImportException(
-                        file.Name, line, found.Count > 1 ? (wanted is [var one] ? one : wanted[0] with { Label = null }).Ambiguity
-                            : $"no node has {string.Join(" or ", wanted)}: check the key, or create such nodes with --create-ends "
-                                + "(over HTTP: create-ends=true)");
-                }
-            });
-            if (Array.Find(refusals, static refusal => refusal is not null) is { } first)
+                SortedDictionary<ElementId, PropertyValue> found = await FindAsync(connection, wanted, others: null, cancellation);
+                nodes[plan.Nodes + i] = found.Count == 1 ? found.Keys.First() : throw new ImportException(
+                    file.Name, line, found.Count > 1 ? (wanted is [var one] ? one : wanted[0] with { Label = null }).Ambiguity
+                        : $"no node has {string.Join(" or ", wanted)}: check the key, or create such nodes with --create-ends "
+                            + "(over HTTP: create-ends=true)");
+            }
+        });
+
+    /// <summary>Gives each upsert its key in the kind in which the graph has it. The first pass also checks the other keys.</summary>
+    /// <exception cref="ImportException">It is unclear which node a row means.</exception>
+    public async Task MatchNodesAsync(KeyedRow[] rows, KeyedPass pass, CancellationToken cancellation)
+    {
+        var kinds =
+            from row in rows
+            let upsert = (UpsertNode)row.Operations[0]
+            from value in row.Key!.Value.Values
+            where pass == KeyedPass.Find || value.Kind != upsert.Value.Kind
+            group (Row: row, Value: value) by (upsert.Key, value.Kind, IsOwn: value.Kind == upsert.Value.Kind);
+        HashSet<KeyedRow> suspects = new(ReferenceEqualityComparer.Instance);
+        foreach (var group in kinds)
+        {
+            // A graph often has no key of this kind in this range, and one read shows that for the whole batch.
+            PropertyValue[] sorted = [.. group.Select(static one => one.Value).Order(ByValue)];
+            PropertyCondition range = PropertyCondition.Between(sorted[0], sorted[^1], includesTo: true);
+            FindByProperty probe = new(ElementKind.Node, group.Key.Key, range, Limit: 1);
+            GraphAnswer any = await connections[0].ReadAsync(probe, cancellation);
+            foreach (KeyedRow[] part in group.Select(static one => one.Row).Chunk(RehearsedRows))
             {
-                throw first;
+                bool isClear = any is not ElementsAnswer { Elements.IsEmpty: false }
+                    || (group.Key.IsOwn && await RehearseAsync(part, cancellation));
+                suspects.UnionWith(isClear ? [] : part);
             }
         }
-    }
 
-    /// <summary>Returns the upserts of the rows, each with its key in the kind in which the graph has it.</summary>
-    /// <exception cref="ImportException">The graph has a key in both kinds.</exception>
-    public async Task<GraphOperation?[]> MatchNodesAsync(KeyedRow[] rows, CancellationToken cancellation)
-    {
-        GraphOperation?[] operations = [.. rows.Select(static row => row.Operation)];
-        var otherKinds =
-            from i in Enumerable.Range(0, rows.Length)
-            from value in rows[i].Key.Values
-            where value.Kind != ((UpsertNode)rows[i].Operation).Value.Kind
-            group (Row: i, Value: value) by (rows[i].Key.Property, value.Kind);
-        foreach (var group in otherKinds)
+        KeyedRow[] open = Array.FindAll(rows, suspects.Contains);
+        await ForEachAsync(open.Length, async (connection, i) =>
         {
-            // A graph rarely has the other kind at all, and one read shows that for the whole batch.
-            (int Row, PropertyValue Value)[] sorted = [.. group.OrderBy(static one => one.Value, ByValue)];
-            PropertyCondition range = PropertyCondition.Between(sorted[0].Value, sorted[^1].Value, includesTo: true);
-            FindByProperty probe = new(ElementKind.Node, group.Key.Property, range, Limit: 1);
-            GraphAnswer any = await connections[0].ReadAsync(probe, cancellation);
-            await ForEachAsync(any is ElementsAnswer { Elements.IsEmpty: false } ? sorted.Length : 0, async (connection, i) =>
-            {
-                KeyedRow row = rows[sorted[i].Row];
-                var upsert = (UpsertNode)row.Operation;
-                PropertyValue[] stored = [.. (await FindAsync(connection, [row.Key], cancellation)).Values];
-                operations[sorted[i].Row] = stored.Length > 1 ? throw ImportException.Refused(row.File, row.Line, row.Key.Ambiguity)
-                    : new UpsertNode(upsert.Label, upsert.Key, stored.FirstOrDefault(upsert.Value), upsert.Properties);
-            });
-        }
-
-        return operations;
+            (KeyedRow row, NodeKey key, UpsertNode upsert) = (open[i], open[i].Key!.Value, (UpsertNode)open[i].Operations[0]);
+            List<ElementId> others = [];
+            SortedDictionary<ElementId, PropertyValue> stored = await FindAsync(connection, [key], others, cancellation);
+            row.Operations = stored.Count > 1 ? throw row.Refusal(pass, key.Ambiguity)
+                : [new UpsertNode(upsert.Label, upsert.Key, stored.Values.FirstOrDefault(upsert.Value), upsert.Properties)];
+            bool mayLackLabel = pass == KeyedPass.Find && stored.Count == 0 && !keys.Names(key.Label);
+            await CheckLabelsAsync(connection, row, mayLackLabel ? others : [], cancellation);
+        });
     }
 
-    /// <summary>Returns the operations of the rows, and null for an edge that the graph or an earlier row has.</summary>
-    public async Task<GraphOperation?[]> MatchEdgesAsync(KeyedRow[] rows, CancellationToken cancellation)
+    /// <summary>Returns for each edge an equal one of the graph, none twice, or else the different ones with its ends and type.</summary>
+    public async Task<(ElementId Equal, List<ElementId> Different)[]> FindEdgesAsync(
+        CreateEdge[] edges, Predicate<ElementId> isTaken, CancellationToken cancellation)
     {
-        var operations = new GraphOperation?[rows.Length];
-        CreateEdge EdgeAt(int row) => (CreateEdge)rows[row].Operation;
-        var starts = Enumerable.Range(0, rows.Length).GroupBy(row => (From: EdgeAt(row).From.Id, EdgeAt(row).Type)).ToArray();
+        var found = new (ElementId Equal, List<ElementId> Different)[edges.Length];
+        var starts = Enumerable.Range(0, edges.Length).GroupBy(row => (From: edges[row].From.Id, edges[row].Type)).ToArray();
         await ForEachAsync(starts.Length, async (connection, i) =>
         {
             Neighbours outgoing = new(starts[i].Key.From, EdgeDirection.Outgoing, starts[i].Key.Type);
             GraphAnswer first = await connection.ReadAsync(outgoing, cancellation);
-            foreach (IGrouping<ElementId, int> parallel in starts[i].GroupBy(row => EdgeAt(row).To.Id))
+            foreach (IGrouping<ElementId, int> parallel in starts[i].GroupBy(row => edges[row].To.Id))
             {
-                SortedDictionary<PropertyMap, int> missing = new(ByContent);
+                SortedDictionary<PropertyMap, Queue<int>> missing = new(ByContent);
+                List<ElementId> different = [];
                 foreach (int row in parallel)
                 {
-                    missing.TryAdd(EdgeAt(row).Properties, row);
+                    missing.TryAdd(edges[row].Properties, []);
+                    missing[edges[row].Properties].Enqueue(row);
+                    found[row].Different = different;
                 }
 
+                int left = parallel.Count();
                 List<ElementId> existing = await ListEdgesAsync(connection, outgoing, first, parallel.Key, cancellation);
-                foreach (ElementId id in existing.TakeWhile(_ => missing.Count > 0))
+                foreach (ElementId id in existing.Where(id => !isTaken(id)).TakeWhile(_ => left > 0))
                 {
-                    if (await connection.ReadAsync(new GetEdge(id), cancellation) is EdgeAnswer { Edge: { } edge })
+                    GraphEdge? edge = ((EdgeAnswer)await connection.ReadAsync(new GetEdge(id), cancellation)).Edge;
+                    if (edge is not null && missing.GetValueOrDefault(edge.Properties) is { Count: > 0 } rows)
                     {
-                        missing.Remove(edge.Properties);
+                        (found[rows.Dequeue()].Equal, left) = (id, left - 1);
                     }
-                }
-
-                foreach (int row in missing.Values)
-                {
-                    operations[row] = rows[row].Operation;
+                    else if (edge is not null)
+                    {
+                        different.Add(id);
+                    }
                 }
             }
         });
-        return operations;
+        return found;
     }
 
-    /// <summary>Finds the nodes that have one of the keys, with the value that each has. It stops once there are several.</summary>
+    /// <summary>A node without a label, such as the end of an edge list, may or may not be the one that a row with a label means.</summary>
+    private static async Task CheckLabelsAsync(
+        IGraphConnection connection, KeyedRow row, List<ElementId> others, CancellationToken cancellation)
+    {
+        foreach (ElementId id in others)
+        {
+            if (await connection.ReadAsync(new GetNode(id), cancellation) is NodeAnswer { Node.Labels.Count: 0 } && row.Key is { } key)
+            {
+                throw row.Refusal(
+                    KeyedPass.Find,
+                    $"a node without a label has {key with { Label = null }}: write the key as *={key.Property} to update such nodes, or "
+                        + $"as {key.Label}={key.Property} to add the rows beside them");
+            }
+        }
+    }
+
+    /// <summary>
+    /// Finds the nodes that have one of the keys, with the value that each has. It stops once there are several. Nodes that lack only the
+    /// label are added to <paramref name="others"/>.
+    /// </summary>
     private static async Task<SortedDictionary<ElementId, PropertyValue>> FindAsync(
-        IGraphConnection connection, NodeKey[] keys, CancellationToken cancellation)
+        IGraphConnection connection, NodeKey[] wanted, List<ElementId>? others, CancellationToken cancellation)
     {
         SortedDictionary<ElementId, PropertyValue> found = [];
-        foreach ((NodeKey key, PropertyValue value) in keys.SelectMany(static key => key.Values.Select(value => (key, value))))
+        foreach ((NodeKey key, PropertyValue value) in wanted.SelectMany(static key => key.Values.Select(value => (key, value))))
         {
             ElementsAnswer? page = null;
             do
@@ -133,12 +152,33 @@ internal sealed class GraphLookup(IReadOnlyList<IGraphConnection> connections)
                     {
                         found[id] = value;
                     }
+                    else
+                    {
+                        others?.Add(id);
+                    }
                 }
             }
             while (page.Next is not null && found.Count < 2);
         }
 
         return found;
+    }
+
+    /// <summary>
+    /// Whether at most one node fits each row. A command looks up all keys in one request, and its last operation makes it fail. The second
+    /// upsert of a row fails if a node with other labels has the key.
+    /// </summary>
+    private async Task<bool> RehearseAsync(KeyedRow[] rows, CancellationToken cancellation)
+    {
+        GraphOperation[] upserts =
+        [
+            .. from row in rows
+               let upsert = (UpsertNode)row.Operations[0]
+               from label in (string?[])(upsert.Label is null || keys.Names(upsert.Label) ? [upsert.Label] : [upsert.Label, null])
+               select new UpsertNode(label, upsert.Key, upsert.Value, PropertyMap.Empty),
+        ];
+        CompareAndSetNodeProperty failure = new(ElementReference.CreatedBy(0), rows[0].Key!.Value.Property, null, null);
+        return (await connections[0].WriteAsync(new GraphCommand([.. upserts, failure]), cancellation)).FailedOperation == upserts.Length;
     }
 
     /// <summary>Lists the edges between two nodes. It reads a page at each end in turn, so the smaller end sets the cost.</summary>
@@ -172,14 +212,30 @@ internal sealed class GraphLookup(IReadOnlyList<IGraphConnection> connections)
             : PropertyOrder.CompareValues(Plain(left.Value), Plain(right.Value));
     }
 
-    private Task ForEachAsync(int count, Func<IGraphConnection, int, Task> read) => Join.AllAsync(
-    [
-        .. Enumerable.Range(0, Math.Min(count, RecordFormat.Lanes)).Select(async lane =>
-        {
-            for (int i = lane; i < count; i += RecordFormat.Lanes)
+    /// <summary>Runs several reads at a time. Of their refusals, it throws the one that comes first in the files.</summary>
+    private async Task ForEachAsync(int count, Func<IGraphConnection, int, Task> read)
+    {
+        var refusals = new (int Row, ImportException Refusal)?[RecordFormat.Lanes];
+        await Join.AllAsync(
+        [
+            .. Enumerable.Range(0, Math.Min(count, RecordFormat.Lanes)).Select(async lane =>
             {
-                await read(connections[lane % connections.Count], i);
-            }
-        }),
-    ]);
+                for (int i = lane; i < count && refusals[lane] is null; i += RecordFormat.Lanes)
+                {
+                    try
+                    {
+                        await read(connections[lane % connections.Count], i);
+                    }
+                    catch (ImportException refusal)
+                    {
+                        refusals[lane] = (i, refusal);
+                    }
+                }
+            }),
+        ]);
+        if (refusals.MinBy(static one => one?.Row ?? int.MaxValue) is { } first)
+        {
+            throw first.Refusal;
+        }
+    }
 }

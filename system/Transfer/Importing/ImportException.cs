@@ -17,6 +17,7 @@ internal sealed class ImportException(string file, long line, string reason, Exc
     {
         GraphError.TooLarge => "it exceeds a limit of the graph, or a value is too long for an index (4 KiB)",
         GraphError.NoSuchNode => "one of its nodes was deleted while the import ran",
+        GraphError.NoSuchEdge => "its edge was deleted while the import ran",
         GraphError.NoSuchIndex => "the index on the key was dropped while the import ran",
         _ => $"{error}",
     });

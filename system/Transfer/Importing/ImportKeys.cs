@@ -27,17 +27,19 @@ internal sealed class ImportKeys
     /// <summary>Whether the end of an edge becomes a node if none has its key.</summary>
     public bool CreatesEnds { get; private init; }
 
-    /// <summary>Whether an edge is added although the graph has an equal one.</summary>
-    public bool AddsEdges { get; private init; }
+    public EdgeRule Edges { get; private init; }
 
     public IEnumerable<IndexDefinition> Indexes => _keys.Select(static key => new IndexDefinition(ElementKind.Node, key.Property));
 
     /// <summary>Parses a list such as <c>id</c> or <c>Person=email,Book=isbn</c>; returns null if there is none.</summary>
     /// <exception cref="ArgumentException">The list is invalid, or an option needs one.</exception>
-    public static ImportKeys? Parse(string? text, bool createsEnds = false, bool addsEdges = false) =>
-        text is not null ? new ImportKeys(text) { CreatesEnds = createsEnds, AddsEdges = addsEdges }
-        : createsEnds || addsEdges ? throw new ArgumentException("create-ends and add-edges need a key")
+    public static ImportKeys? Parse(string? text, bool createsEnds = false, EdgeRule edges = EdgeRule.Match) =>
+        text is not null ? new ImportKeys(text) { CreatesEnds = createsEnds, Edges = edges }
+        : createsEnds || edges != EdgeRule.Match ? throw new ArgumentException("the options create-ends and edges need a key")
         : null;
+
+    /// <summary>Whether the user has written this label into the key.</summary>
+    public bool Names(string? label) => Array.Exists(_keys, key => key.Label == label);
 
     /// <summary>Returns the key of a node in a file. Equal values identify different nodes under different labels.</summary>
     /// <exception cref="ImportException">The node has no valid key.</exception>

@@ -47,6 +47,7 @@ public sealed class KeyedImportTests
     [InlineData("Person=id", "Town=id\n1\n", "line 2: the key 'Person=id' names no property for a node with the labels 'Town'")]
     [InlineData("id", "=id:ID,:LABEL\n1,Person;Poet\n", "line 2: the node has several labels")]
     [InlineData("id", "=id,n\n1,1\n", "line 2: several nodes of the graph have id '1'")]
+    [InlineData("id", "=id,n\n2,1\n3,1\n1,1\n", "line 4: several nodes of the graph have id '1'")]
     [InlineData("id", "=id:int,n\n1,1\n", "line 2: several nodes of the graph have id '1'")]
     [InlineData("id", "knows=source,target\n2,2\n2,1\n", "line 3: several nodes of the graph have id '1'")]
     [InlineData("Person=id", "knows=source,target\n3,2\n2,9\n|Person=id\n3\n", "line 3: no node has the label Person and id '9'")]
@@ -80,20 +81,60 @@ public sealed class KeyedImportTests
     }
 
     [Theory]
-    [InlineData(false, 3)]
-    [InlineData(true, 5)]
-    public async Task An_equal_edge_is_added_only_on_request(bool addsEdges, int edges)
+    [InlineData("Match", "1,2,5|1,2,5|2,1,5", "0>1 5|0>1 5|1>0 5")]
+    [InlineData("Match", "1,2,9|1,2,5", "0>1 5|0>1 9")]
+    [InlineData("Update", "2,1,1|1,2,6", "0>1 6|1>0 1")]
+    [InlineData("Update", "1,2,6|1,2,5", "0>1 5|0>1 6")]
+    [InlineData("Update", "1,2,6|1,2,7", "0>1 6|0>1 7")]
+    [InlineData("Add", "1,2,5|1,2,6", "0>1 5|0>1 5|0>1 6")]
+    public async Task Each_row_has_an_edge_of_its_own(string rule, string rows, string expected)
+    {
+        foreach (int batch in (int[])[1, 100])
+        {
+            await using StoreUnderTest store = await OpenAsync(People);
+            await ImportAsync(new(store), ImportKeys.Parse("id"), Payments("1,2,5"));
+
+            for (int i = 0; i < 2; i++)
+            {
+                await new GraphImporter([new StoreConnection(store)], batchOperations: batch)
+                {
+                    Keys = ImportKeys.Parse("id", edges: Enum.Parse<EdgeRule>(rule)),
+                }.ImportAsync([FileOf(Payments(rows), 0)], name: null, CancellationToken.None);
+            }
+
+            Assert.Equal(expected.Replace(" ", " paid sum=int64:").Split('|'), (await TransferFiles.DescribeAsync(store))[2..]);
+        }
+    }
+
+    [Theory]
+    [InlineData("Match", "1,2,5", "--edges update")]
+    [InlineData("Update", "1,2,5|1,2,7", "several other edges")]
+    public async Task A_row_that_may_mean_a_different_edge_is_refused_before_any_edge_is_written(string rule, string earlier, string advice)
     {
         await using StoreUnderTest store = await OpenAsync(People);
-        ImportKeys? keys = ImportKeys.Parse("id", addsEdges: addsEdges);
-        await ImportAsync(new(store), keys, "paid=from,to,sum\n1,2,5\n");
+        await ImportAsync(new(store), ImportKeys.Parse("id"), Payments(earlier));
+        string[] before = await TransferFiles.DescribeAsync(store);
 
-        for (int i = 0; i < 2; i++)
-        {
-            await ImportAsync(new(store), keys, "paid=from,to,sum\n1,2,5\n1,2,7.5\n1,2,7.5\n2,1,5\n");
-        }
+        var refusal = await Assert.ThrowsAsync<ImportException>(() => ImportAsync(
+            new(store), ImportKeys.Parse("id", edges: Enum.Parse<EdgeRule>(rule)), Payments("2,1,1|1,2,6")));
 
-        Assert.Equal(edges, store.Store.EdgeCount);
+        Assert.StartsWith("0.csv, line 3: ", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains(advice, refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(before, await TransferFiles.DescribeAsync(store));
+    }
+
+    [Theory]
+    [InlineData("*=id", ":Person id=1 name=Ada|:Person id=2 name=Bob|0>1 edge")]
+    [InlineData("Person=id", $"id=1|id=2|{Ada}|{Bob}|0>1 edge")]
+    public async Task The_key_must_say_whether_rows_mean_nodes_without_a_label(string key, string expected)
+    {
+        await using StoreUnderTest store = await OpenAsync("=1 2\n");
+
+        var refusal = await Assert.ThrowsAsync<ImportException>(() => ImportAsync(new(store), ImportKeys.Parse("id"), People));
+        await ImportAsync(new(store), ImportKeys.Parse(key), People);
+
+        Assert.Contains(key, refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(expected.Split('|'), await TransferFiles.DescribeAsync(store));
     }
 
     [Fact]
@@ -114,7 +155,7 @@ public sealed class KeyedImportTests
     [InlineData("Late")]
     public async Task An_import_that_is_interrupted_anywhere_can_be_repeated_or_corrected(string fate)
     {
-        const string Knows = "knows=from,to\n1,2\n2,1\n";
+        const string Knows = "knows=from,to\n1,2\n2,1\n1,2\n";
         bool isInterrupted = true;
         for (int step = 0; isInterrupted; step++)
         {
@@ -126,7 +167,7 @@ public sealed class KeyedImportTests
 
             await ImportAsync(connection, ImportKeys.Parse("id"), People, Knows);
 
-            Assert.Equal([Ada, Bob, "0>1 knows", "1>0 knows"], await TransferFiles.DescribeAsync(store));
+            Assert.Equal([Ada, Bob, "0>1 knows", "1>0 knows", "0>1 knows"], await TransferFiles.DescribeAsync(store));
         }
     }
 
@@ -141,6 +182,16 @@ public sealed class KeyedImportTests
             new(store) { ReadsUntilFailure = 30 }, ImportKeys.Parse("id"), "=id,n\n5,1\nnew,2\n", $"=from,to\n0,{Spokes}\n0,new\n");
 
         Assert.Equal(((1, 1), (1, 1)), (summary.Added, summary.Matched));
+    }
+
+    [Fact]
+    public async Task An_update_of_many_nodes_needs_no_read_for_each()
+    {
+        string people = $"Person=id\n{string.Join('\n', Enumerable.Range(0, 200))}";
+        await using StoreUnderTest store = await OpenAsync(people);
+        GraphImporter importer = new([new StoreConnection(store) { ReadsUntilFailure = 30 }]) { Keys = ImportKeys.Parse("id") };
+
+        Assert.Equal((200, 0), (await importer.ImportAsync([FileOf(people, 0)], name: null, CancellationToken.None)).Matched);
     }
 
     [Fact]
@@ -174,6 +225,8 @@ public sealed class KeyedImportTests
 
         return store;
     }
+
+    private static string Payments(string rows) => $"paid=from,to,sum\n{rows.Replace('|', '\n')}\n";
 
     private static ImportFile FileOf(string file, int number) =>
         file.Split('=', 2) is [var tag, var content] ? TransferFiles.Of($"{number}.csv", content, tag is "" ? null : tag) : null!;

@@ -50,6 +50,23 @@ public sealed class RepeatedImportTests
     }
 
     [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task Of_two_concurrent_edge_lists_only_one_is_imported(int lateAfter)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store) { BreaksAt = 2, Fate = Fate.Late };
+        await Assert.ThrowsAsync<IOException>(() => ImportAsync(connection, [TransferFiles.Of("a.csv", "1 2\n")]));
+        connection.Reconnect(lateAfter);
+
+        bool isRefused = await Record.ExceptionAsync(() => ImportAsync(connection, [TransferFiles.Of("b.csv", "1 3\n")])) is not null;
+
+        Assert.Equal(isRefused ? ["id=1"] : ["id=1", "id=3", "0>1 edge"], await TransferFiles.DescribeAsync(store));
+    }
+
+    [Theory]
     [InlineData(0, ElementKind.Node, 3, true)]
     [InlineData(0, ElementKind.Node, 1, false)]
     [InlineData(0, ElementKind.Edge, 1, false)]

@@ -32,7 +32,9 @@ internal sealed class HttpCorrectionCheck(World world, string client, Func<HttpR
 
     private string Part => $"--part\r\nContent-Disposition: form-data; name=\"{Label}\"\r\n";
 
-    private string[] Edges => [Part, "Source,Target,Type", "0,1,Undirected", "1,2,Directed"];
+    /// <summary>Equal rows are separate edges, and the last row changes with the version.</summary>
+    private string[] Edges =>
+        [Part, "Source,Target,Type,size", "0,1,Undirected,", "1,2,Directed,", "1,2,Directed,", $"2,0,Directed,{_version}.5"];
 
     public async Task StepAsync(Random random, CancellationToken stop)
     {
@@ -103,7 +105,7 @@ internal sealed class HttpCorrectionCheck(World world, string client, Func<HttpR
     /// <summary>Returns the log index of the import, if it is acknowledged.</summary>
     private async Task<ulong?> ImportAsync(string[] lines, string options, Random random, CancellationToken stop)
     {
-        string target = _hasKey ? $"/import?format=csv&key={Label}=id{options}" : "/import?format=csv";
+        string target = _hasKey ? $"/import?format=csv&key={Label}=id&edges=update{options}" : "/import?format=csv";
         HttpRequest request = new("POST", target, $"{string.Join("\r\n", lines)}\r\n--part--\r\n")
         {
             Headers = "Content-Type: multipart/form-data; boundary=part",
@@ -172,27 +174,30 @@ internal sealed class HttpCorrectionCheck(World world, string client, Func<HttpR
             {
                 JsonElement values = line.GetProperty("properties");
                 string row = rows[Text(line, "node")] = $"{values.GetProperty("id").EnumerateObject().Single().Value}";
-                string size = values.GetProperty("size").ToString();
-                found.Add($"{row} {(_uncertain.Select(SizeOf).Contains(size) ? SizeOf(_version) : size)} {values.GetProperty("code")}");
+                found.Add($"{row} {Settled(values.GetProperty("size"))} {values.GetProperty("code")}");
             }
             else if (line.TryGetProperty("type", out JsonElement type) && type.ValueEquals(Label))
             {
-                found.Add($"{rows[Text(line, "from")]}>{rows[Text(line, "to")]}");
+                string size = line.GetProperty("properties").TryGetProperty("size", out JsonElement value) ? Settled(value) : "";
+                found.Add($"{rows[Text(line, "from")]}>{rows[Text(line, "to")]}{size}");
             }
         }
 
         string[] expected =
         [
             .. Enumerable.Range(0, Rows).Select(row => $$"""{{row}} {{SizeOf(_version)}} {"text":"00{{row}}"}"""),
-            "0>1", "1>0", "1>2",
+            "0>1", "1>0", "1>2", "1>2", $"2>0{SizeOf(_version)}",
         ];
         Require(
-            rows.Values.Distinct().Count() == rows.Count && found.Distinct().Count() == found.Count, "http.imported-twice",
-            $"an export has {string.Join(", ", found)}");
+            rows.Values.Distinct().Count() == rows.Count
+                && found.CountBy(static one => one).All(same => same.Value <= Math.Max(1, expected.Count(same.Key))),
+            "http.imported-twice", $"an export has {string.Join(", ", found)}");
         Require(
             importedAt is null || found.Order(StringComparer.Ordinal).SequenceEqual(expected.Order(StringComparer.Ordinal)),
             "http.export-differs", $"after an import, an export has [{string.Join(", ", found)}], not [{string.Join(", ", expected)}]");
     }
+
+    private string Settled(JsonElement size) => _uncertain.Select(SizeOf).Contains($"{size}") ? SizeOf(_version) : $"{size}";
 
     private void Require(bool condition, string violation, string detail)
     {
