@@ -19,6 +19,7 @@ internal sealed record KeyedRow(ImportFile File, long Line)
     /// <summary>The number of the node or the edge; null for the later parts of a large node.</summary>
     public int? Number { get; init; }
 
-    public ImportException Refusal(KeyedPass pass, string reason) =>
-        pass == KeyedPass.Write ? ImportException.Refused(File, Line, reason) : new(File.Name, Line, reason);
+    public ImportException Refusal(KeyedPass pass, string reason) => pass == KeyedPass.Write
+        ? ImportException.Refused(File, Line, reason)
+        : new(File.Name, Line, Key is null ? $"{reason}. No edge was imported, but any nodes were" : reason);
 }

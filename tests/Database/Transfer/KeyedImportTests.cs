@@ -120,6 +120,7 @@ public sealed class KeyedImportTests
 
         Assert.StartsWith("0.csv, line 3: ", refusal.Message, StringComparison.Ordinal);
         Assert.Contains(advice, refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("No edge was imported", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(before, await TransferFiles.DescribeAsync(store));
     }
 
