@@ -22,7 +22,10 @@ internal sealed class WaitingReport(TimeProvider clock, TextWriter? error = null
     public void Report(string value)
     {
         _last = value;
-        _sawHandshake |= value.Contains("handshake", StringComparison.Ordinal);
+
+        // A node that gives a reason, such as that it is starting, has understood the client.
+        _sawHandshake |= value.Contains("handshake", StringComparison.Ordinal)
+            && !value.Contains("refused the handshake", StringComparison.Ordinal);
         if (value != _reported && (_reported is null || clock.GetElapsedTime(_reportedAt) >= Pause))
         {
             _reported = value;

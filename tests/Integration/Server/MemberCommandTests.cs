@@ -127,7 +127,7 @@ public sealed class MemberCommandTests : IDisposable
         Assert.Contains("if the cluster uses TLS, give --tls-certificate", ExplainTimeout(withoutTls, usesTls: false));
         string[] another = ["--from", $"{_addresses[0]}", "--cluster", "another", .. tls];
         string refused = await WaitsAsync("refused the handshake: another cluster", [.. another, "--from", $"{_addresses[1]}"]);
-        Assert.Equal($"not done within 5 s: {refused}", ExplainTimeout(refused, usesTls: true));
+        Assert.Equal($"not done within 5 s: {refused}", ExplainTimeout(refused, usesTls: false));
         await ServerCommandLine.AssertRunsAsync(
             6, "no member accepts a client of cluster 'another'", ["member", "list", .. another, .. NoLimit]);
         string absent = await WaitsAsync("nothing is listening there", "--from", $"{_addresses[2]}");
