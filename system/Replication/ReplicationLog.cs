@@ -1,12 +1,16 @@
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Network;
+using SimGraph.Storage;
 
 namespace SimGraph.Replication;
 
 /// <summary>The log messages of this project; event ids 5000 to 5999.</summary>
 internal static partial class ReplicationLog
 {
+    public const string OtherFolderText = "its log names another data folder as its own: this one has replaced a lost one, or has lost "
+        + "its file 'identity'. " + DamageAdvice.Text;
+
     [LoggerMessage(EventId = 5001, Level = LogLevel.Information, Message = "Node {Node} listens at {Address}, state at entry {Applied}, "
         + "log from {Start} with {Entries} entries, term {Term}")]
     public static partial void Started(
@@ -50,8 +54,11 @@ internal static partial class ReplicationLog
             + "Until a leader has restored them, its vote counts only if all voters agree")]
     public static partial void LossNoticed(ILogger logger, NodeId node, ulong term);
 
-    [LoggerMessage(EventId = 5014, Level = LogLevel.Error, Message = "The newest writes could not be saved in the state either")]
+    [LoggerMessage(EventId = 5014, Level = LogLevel.Error, Message = "The loss or the newest writes could not be recorded")]
     public static partial void StateNotSaved(ILogger logger, Exception exception);
+
+    [LoggerMessage(EventId = 5015, Level = LogLevel.Warning, Message = "Node {Node} cannot vote, because " + OtherFolderText)]
+    public static partial void FolderIsAnother(ILogger logger, NodeId node);
 
     [LoggerMessage(EventId = 5010, Level = LogLevel.Warning,
         Message = "Node {Node} votes as usual because of --accept-cut-log, although it may have lost its last entries of term {Term}")]

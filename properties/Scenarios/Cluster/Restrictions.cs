@@ -14,7 +14,8 @@ internal static class Restrictions
 
     public static Exemption UnnoticedRollback { get; } = New(
         "unnoticed-rollback",
-        "Until a node on an older copy has noticed its loss or caught up, those that lack the entries stay off. Nobody else could tell.");
+        "Until a node on an older copy has noticed its loss or caught up, those that lack the entries stay off. Nobody else could tell. "
+            + "The node has not led since the copy, because only a leader remembers what a node has acknowledged.");
 
     public static Exemption UnrecordedFolder { get; } = New(
         "unrecorded-folder",

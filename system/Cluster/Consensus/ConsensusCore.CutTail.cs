@@ -7,10 +7,13 @@
 //     refuses a candidate without it. So a cluster recovers by itself even if a power loss tears the logs of all nodes.
 //
 // A node whose folder has returned to an older copy learns that from a heartbeat, which calls an entry committed that the node has
-// acknowledged and no longer holds. That counts as a cut in the leader's term.
+// acknowledged and no longer holds. That counts as a cut in the leader's term. If such a node leads before it is told, as a former
+// sole voter does at once, two histories exist. No node can tell which one to keep, so one that sees both ends (HasDiverged).
 //
 // docs/database/consensus.md has the argument.
 
+using SimGraph.Runtime;
+using SimGraph.Storage;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Cluster.Consensus;
@@ -27,8 +30,14 @@ public sealed partial class ConsensusCore
     /// <summary>The term whose last entries this node may have acknowledged and lost; 0 if there is none.</summary>
     public ulong UncertainTerm => _cutTerm >= _log.Last.Term ? _cutTerm : 0;
 
+    /// <summary>True once the core has thrown because another member contradicts its history. The owner should record that.</summary>
+    public bool HasDiverged { get; private set; }
+
     /// <summary>The memberships of the lost terms are gone too, so the node may even take itself for the only voter.</summary>
     private bool HasLostTerms => _cutTerm > _log.Last.Term;
+
+    private bool LeadsAlone =>
+        Role == ConsensusRole.Leader && _voterCount == 1 && IsVoter && CommitIndex >= Math.Max(_termStartIndex, MembershipIndex);
 
     /// <summary>Returns true if a heartbeat shows that this node has lost entries, and then leaves the leader's term.</summary>
     private bool NoticesLoss(ConsensusMessage heartbeat)
@@ -45,6 +54,17 @@ public sealed partial class ConsensusCore
         _termBegunAfterCut = Term;
         AnswerStaleTerm(heartbeat);
         return true;
+    }
+
+    private void RequireOneHistory(bool holds, string invariant)
+    {
+        if (!holds)
+        {
+            HasDiverged = true;
+            throw new InvariantViolationException(
+                $"{invariant} [this node and another member have different histories, as after a start on an older copy of a folder]. "
+                    + DamageAdvice.Text);
+        }
     }
 
     private void RestoreCut(TailCut cut)

@@ -10,6 +10,9 @@ namespace SimGraph.Cluster.Consensus;
 
 public sealed partial class ConsensusCore
 {
+    /// <summary>Whether the membership records another data folder for this node, which then neither votes nor campaigns.</summary>
+    public bool HasOtherFolder => Membership.Find(_options.Self) is { } self && !IsOwnFolder(self);
+
     /// <summary>The sender's slot; -1 for a non-member, or for a member with a different data folder than the recorded one.</summary>
     private int SlotOfSender(NodeId from, ulong incarnation)
     {

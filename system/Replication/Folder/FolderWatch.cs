@@ -1,19 +1,24 @@
+// A node ends if a file of its log or its state is deleted or replaced, because it would acknowledge writes that no later start can find.
+// A supervisor restarts it within seconds, on whatever the folder holds by then. So it first writes down what only this process knows: that
+// the log is not the one that has acknowledged, and the state, whose newest writes may exist nowhere else.
+
+using Microsoft.Extensions.Logging;
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage;
 using SimGraph.Storage.Log;
-using SimGraph.Storage.Lsm.Versions;
+using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication.Folder;
 
-/// <summary>
-/// Ends a node whose log or manifest has been deleted or replaced. It would otherwise acknowledge writes that no later start can find.
-/// </summary>
-internal sealed class FolderWatch(IPlatform platform, ReplicaOptions options, MarkedFiles log, ReplicaInbox inbox)
+/// <summary>Checks the files of a running node, and records a loss for the next start.</summary>
+internal sealed class FolderWatch(
+    IPlatform platform, ReplicaOptions options, WriteAheadLog log, LsmTree state, ReplicaInbox inbox, ILogger logger)
 {
-    private readonly string _manifest = DiskPath.Join(options.State.Tree.Folder, TreeFiles.Manifest);
     private volatile string? _lost;
 
     /// <summary>Called by the event loop.</summary>
@@ -38,12 +43,43 @@ internal sealed class FolderWatch(IPlatform platform, ReplicaOptions options, Ma
         }
     }
 
+    /// <summary>Called after a failure has ended the event loop. Acts only if a file is lost, or the core has diverged.</summary>
+    public async Task RecordAsync(Exception failure, ConsensusCore core, CancellationToken cancellationToken)
+    {
+        string? lost = (failure as DiskException ?? failure.InnerException) is DiskException { Error: DiskError.NotFound } gone
+            ? gone.Path : null;
+        bool lacksEntries = lost is not null && DiskPath.DirectoryOf(lost) == options.LogDirectory
+            && lost != DiskPath.Join(options.LogDirectory, MarkFile.Name);
+        try
+        {
+            // A cut in a later term than the log's keeps even a sole voter from campaigning.
+            if (lacksEntries || core.HasDiverged)
+            {
+                await log.StopAsync();
+                await log.Files.RecordCutAsync(Math.Max(core.Term, core.Last.Term + 1), keepsEnd: true, cancellationToken);
+            }
+
+            // For a node that has diverged, the state also records which entries are committed, so that no leader truncates them.
+            if ((lost is not null || core.HasDiverged) && await state.TrySaveAsync(cancellationToken))
+            {
+                ReplicationLog.StateFlushed(logger, state.DurableSequence);
+
+                // The state of a sole voter has every write that it has acknowledged.
+                bool needsLog = core.Membership.Voters is not [var only] || only.Id != options.Self;
+                await (lacksEntries ? log.Files.RecordCutAsync(core.Term, keepsEnd: needsLog, cancellationToken) : Task.CompletedTask);
+            }
+        }
+        catch (Exception exception) when (DeviceFailure.Is(exception) || exception is StopTimeoutException)
+        {
+            ReplicationLog.StateNotSaved(logger, exception);
+        }
+    }
+
     private async Task<string?> FindLostAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return await log.FindLostAsync(cancellationToken)
-                ?? (await platform.Disk.ExistsAsync(_manifest, cancellationToken) ? null : _manifest);
+            return await log.Files.FindLostAsync(cancellationToken) ?? await state.FindLostAsync(cancellationToken);
         }
         catch (DiskException)
         {

@@ -60,6 +60,11 @@ internal sealed class ClusterFounding(ReplicaParts parts)
                 + $"'simgraph-server member replace --id {parts.Options.Self}'");
         }
 
+        if (_core.HasOtherFolder)
+        {
+            return (ResponseStatus.Refused, ReplicationLog.OtherFolderText);
+        }
+
         if (_core.Membership.Voters.IsEmpty)
         {
             return (ResponseStatus.Refused, "it was started without --member, so it waits to be added to a cluster");

@@ -49,7 +49,10 @@ internal sealed class RecoveredLosses(ReplicaOptions options, Membership? applie
         }
 
         ReplicationLog.CutAccepted(logger, options.Self, lost);
-        return restored with { Cut = restored.Cut with { Term = 0 } };
+
+        // Entries of a later term must follow, or the cut would count again at the next start.
+        HardState hard = restored.Hard.Term < restored.Cut.Term ? new(restored.Cut.Term, null) : restored.Hard;
+        return restored with { Hard = hard, Cut = restored.Cut with { Term = 0 } };
     }
 
     private bool IsSoleVoter(Membership? members) => members is { Voters: [var only] } && only.Id == options.Self;

@@ -86,6 +86,9 @@ public sealed class ReplicatedStateMachine
     /// <inheritdoc cref="LsmTree.Statistics"/>
     internal LsmStatistics Statistics => _tree.Statistics;
 
+    /// <summary>For checks of its files only. Every change goes through this class.</summary>
+    internal LsmTree Tree => _tree;
+
     public int SessionCount => _sessions.Count;
 
     /// <summary>Whether a session's request would be applied if it arrived now. Callable from any task.</summary>

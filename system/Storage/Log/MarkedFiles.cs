@@ -21,7 +21,7 @@ internal sealed class MarkedFiles(IDisk disk, string directory, MarkedFiles.Exte
         Extent newest = _newest;
         DurableMark mark = newest.Mark;
         IReadOnlyList<string> names = await disk.ListAsync(directory, cancellationToken);
-        string? lost = names.Contains(MarkFile.Name) ? null : MarkFile.Name;
+        string? lost = null;
         for (ulong sequence = mark.Oldest; sequence <= mark.Sequence; sequence++)
         {
             lost ??= names.Contains(SegmentName.Of(sequence)) ? null : SegmentName.Of(sequence);
@@ -34,8 +34,26 @@ internal sealed class MarkedFiles(IDisk disk, string directory, MarkedFiles.Exte
             lost ??= await HoldsBatchAsync(extent, cancellationToken) ? null : SegmentName.Of(extent.Mark.Sequence);
         }
 
+        lost ??= names.Contains(MarkFile.Name) ? null : MarkFile.Name;
         _checked = lost is null ? newest : _checked;
         return lost is null ? null : DiskPath.Join(directory, lost);
+    }
+
+    /// <summary>Records a cut in whatever log has the name by now. Call it only after the log has stopped.</summary>
+    /// <param name="term">The term of the cut.</param>
+    /// <param name="keepsEnd">Whether the mark still says how far the log must reach.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <exception cref="DiskException">The disk failed.</exception>
+    public async Task RecordCutAsync(ulong term, bool keepsEnd, CancellationToken cancellationToken)
+    {
+        // Without any file, the next start needs no record to refuse the folder.
+        if ((await disk.ListAsync(directory, cancellationToken)).Count > 0)
+        {
+            string path = DiskPath.Join(directory, MarkFile.Name);
+            DurableMark mark = keepsEnd && await SmallFile.ReadAsync(disk, path, DurableMark.Bytes, cancellationToken) is { } bytes
+                ? DurableMark.TryDecode(bytes.Span, path) ?? default : default;
+            await SmallFile.ReplaceAsync(disk, path, (mark with { Cut = new(term, NeedsNewTerm: true) }).Encode(), cancellationToken);
+        }
     }
 
     private async Task<bool> HoldsBatchAsync(Extent extent, CancellationToken cancellationToken)

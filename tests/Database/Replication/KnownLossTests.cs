@@ -96,19 +96,114 @@ public sealed class KnownLossTests
 
             while (!node.Completion.IsCompleted)
             {
-                await Task.WhenAny(client.WriteAsync(Command, None));
+                // The last write fails, because the node ends.
+                _ = await Record.ExceptionAsync(() => client.WriteAsync(Command, None));
             }
 
             await node.Completion;
         })));
 
     [Fact]
-    public void A_sole_voter_saves_its_state_without_its_log_and_may_continue_from_it() => RunAlone(async (disk, platform) =>
+    public void A_deleted_table_ends_the_node() => RunAlone(async (disk, platform) =>
+    {
+        DiskException ended = await Assert.ThrowsAsync<DiskException>(() => ServeAsync(platform, accepted: 0, async (node, client) =>
+        {
+            await WriteTableAsync(node, client);
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(3), None);
+            Assert.True(disk.Delete(disk.Files().First(static file => file.EndsWith(".sst", StringComparison.Ordinal))));
+            await node.Completion.WaitAsync(TimeSpan.FromMinutes(1), platform.Clock);
+        }, flushEntries: 5));
+
+        Assert.EndsWith(".sst", ended.Path, StringComparison.Ordinal);
+    });
+
+    [Fact]
+    public void A_replaced_manifest_ends_the_node_and_loses_nothing() => RunAlone(async (disk, platform) =>
+    {
+        int written = 0;
+        await Assert.ThrowsAsync<DiskException>(() => ServeAsync(platform, accepted: 0, async (node, client) =>
+        {
+            disk.Restore(disk.Copy("state"));
+            written = await WriteTableAsync(node, client);
+            await node.Completion.WaitAsync(TimeSpan.FromMinutes(1), platform.Clock);
+        }, flushEntries: 5));
+
+        Assert.Equal(written, await CountAsync(platform, accepted: 0));
+    });
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("log")]
+    public void A_sole_voter_keeps_its_writes_if_an_older_copy_replaces_its_files(string path) => RunAlone(async (disk, platform) =>
+    {
+        await Assert.ThrowsAsync<DiskException>(() => ServeAsync(platform, accepted: 0, async (node, client) =>
+        {
+            FolderCopy copy = disk.Copy(path);
+            await client.WriteAsync(Command, None);
+            disk.Restore(copy);
+            await node.Completion;
+        }));
+
+        Assert.Equal(1, await CountAsync(platform, accepted: 0));
+    });
+
+    [Fact]
+    public void A_sole_voter_that_cannot_save_its_state_remembers_the_loss() => RunAlone(async (disk, platform) =>
+    {
+        await Assert.ThrowsAsync<DiskException>(() => ServeAsync(platform, accepted: 0, async (node, client) =>
+        {
+            FolderCopy copy = disk.Copy();
+            await WriteTableAsync(node, client);
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(3), None);
+            disk.Restore(copy);
+            await node.Completion;
+        }, flushEntries: 5));
+
+        await Assert.ThrowsAsync<TimeoutException>(() => CountAsync(platform, accepted: 0));
+        Assert.Equal(0, await CountAsync(platform, accepted: 2));
+        Assert.Equal(0, await CountAsync(platform, accepted: 0));
+    });
+
+    [Fact]
+    public void A_voter_remembers_that_its_log_was_replaced() => SimulatedCluster.Run(3, async cluster =>
+    {
+        await WriteAsync(cluster, 1);
+        int old = (await cluster.LeaderAsync() % 3) + 1;
+        FolderCopy copy = cluster.Machines[old].Disk.Copy("log");
+        await WriteAsync(cluster, 1);
+        await cluster.DelayAsync(SimulatedCluster.ElectionTimeout);
+        cluster.Machines[old].Disk.Restore(copy);
+        await cluster.UntilAsync(() => cluster.Nodes[old].Completion.IsFaulted);
+        await cluster.DelayAsync(SimulatedCluster.ElectionTimeout);
+        cluster.Machines.Values.ToList().ForEach(static machine => machine.PowerLoss());
+        cluster.Boot(old);
+        await cluster.DelayAsync(SimulatedCluster.ElectionTimeout);
+
+        Assert.NotEqual(0UL, cluster.Nodes[old].Status.UncertainTerm);
+    }, chancePoints: false);
+
+    [Fact]
+    public void A_sole_voter_without_its_identity_refuses_to_found_a_cluster() => SimulatedCluster.Run(1, async cluster =>
+    {
+        await WriteAsync(cluster, 1);
+        cluster.Machines[1].Crash();
+        Assert.True(cluster.Machines[1].Disk.Delete("identity"));
+        cluster.Boot(1);
+
+        await cluster.AdministerAsync(static async administrator => Assert.Contains(
+            "'identity'",
+            (await Assert.ThrowsAsync<RequestRefusedException>(() => administrator.FoundAsync(None))).Message, StringComparison.Ordinal));
+    });
+
+    [Theory]
+    [InlineData("log")]
+    [InlineData(Segment)]
+    public void A_sole_voter_saves_its_state_without_its_log_and_may_continue_from_it(string path) => RunAlone(async (disk, platform) =>
     {
         await Assert.ThrowsAsync<DiskException>(() => ServeAsync(platform, accepted: 0, async (node, client) =>
         {
             await client.WriteAsync(Command, None);
-            disk.Delete("log");
+            disk.Delete(path);
             await node.Completion;
         }));
 
@@ -180,6 +275,18 @@ public sealed class KnownLossTests
         }
     });
 
+    /// <summary>Writes until the state has a table, and returns the number of writes.</summary>
+    private static async Task<int> WriteTableAsync(ReplicaNode node, GraphClient client)
+    {
+        int written = 0;
+        for (; node.Status.Durable.Index == 0; written++)
+        {
+            await client.WriteAsync(Command, None);
+        }
+
+        return written;
+    }
+
     private static async Task<long> CountAsync(GraphClient client) =>
         Assert.IsType<CountAnswer>(await client.ReadAsync(new CountNodes("written"), None)).Count;
 
@@ -190,9 +297,9 @@ public sealed class KnownLossTests
         return count;
     }
 
-    private static async Task ServeAsync(IPlatform platform, ulong accepted, Func<ReplicaNode, GraphClient, Task> use)
+    private static async Task ServeAsync(IPlatform platform, ulong accepted, Func<ReplicaNode, GraphClient, Task> use, int flushEntries = 999)
     {
-        ReplicaOptions options = ClusterAround.Options(1, 1) with { AcceptedCutTerm = accepted, FlushEntries = 10_000 };
+        ReplicaOptions options = ClusterAround.Options(1, 1) with { AcceptedCutTerm = accepted, FlushEntries = flushEntries };
         ReplicaNode node = new ReplicaNode(platform, options).TellToFound();
         var client = new GraphClient(platform, ClusterAround.Client(1));
         try

@@ -54,9 +54,11 @@ internal sealed class SimulatedCluster
     /// <param name="chancePoints">Whether chance points may fire. One of them slows the state machine.</param>
     /// <param name="observers">One for each machine.</param>
     /// <param name="founds">Whether the nodes are told to found the cluster, until a node boots after the first commit.</param>
+    /// <param name="violation">The name of a violation that must end the run instead.</param>
     public static RunResult Run(
         int size, Func<SimulatedCluster, Task> test, Func<ReplicaOptions, ReplicaOptions>? configure = null, int founders = 0,
-        ulong seed = 1, bool chancePoints = true, IReadOnlyList<IReplicaObserver>? observers = null, bool founds = true)
+        ulong seed = 1, bool chancePoints = true, IReadOnlyList<IReplicaObserver>? observers = null, bool founds = true,
+        string? violation = null)
     {
         RunResult result = Worlds.Run(seed, async (world, harness) =>
         {
@@ -77,7 +79,7 @@ internal sealed class SimulatedCluster
                 }
             }
         }, options => options with { ChancePoints = chancePoints });
-        Xunit.Assert.Null(result.Violation);
+        Xunit.Assert.True(result.Violation?.Name == violation, $"{result.Violation?.Name}: {result.Violation?.Message}");
         return result;
     }
 
