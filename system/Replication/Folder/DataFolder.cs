@@ -1,6 +1,7 @@
 // The folder in which a node keeps its data. It has one owner at a time, by a lock that the operating system releases when the process
 // ends, and it belongs to one node of one cluster. Both are checked before anything else in it is read or changed.
 
+using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup.Restoring;
 using SimGraph.Replication.Node;
@@ -14,6 +15,7 @@ namespace SimGraph.Replication.Folder;
 internal sealed class DataFolder : IAsyncDisposable
 {
     private const string IdentityName = "identity";
+    private const string DivergedName = "diverged";
 
     private readonly IDisk _disk;
     private readonly string _identityPath;
@@ -55,6 +57,12 @@ internal sealed class DataFolder : IAsyncDisposable
             FolderIdentity? stored = await ReadAsync(disk, path, cancellationToken);
             FolderIdentity identity = stored ?? NewIdentity(platform, clusterId, node);
             Check(identity, clusterId, node);
+            if (node != 0 && await disk.ExistsAsync(DiskPath.Join(folder, DivergedName), cancellationToken))
+            {
+                throw new DataFolderException(
+                    "this node and another member have different histories, so it must not rejoin (to take a --stale backup, delete its "
+                        + $"file '{DivergedName}', and start it where no member reaches it). {DamageAdvice.Text}");
+            }
 
             // After a failed flush of the folder, a file can be read although a power loss would undo it, and no later flush helps. So a
             // member writes both files again, until it has got far enough to join its cluster. A read replica has no vote to lose.
@@ -82,6 +90,11 @@ internal sealed class DataFolder : IAsyncDisposable
         await SmallFile.ReplaceAsync(_disk, _identityPath, joined.Encode(), cancellationToken);
         _identity = joined;
     }
+
+    /// <summary>Keeps the folder from being opened again. Two histories can agree in the positions that a leader compares.</summary>
+    /// <exception cref="DiskException">The disk failed.</exception>
+    public Task RecordDivergenceAsync(string reason, CancellationToken cancellationToken) => SmallFile.ReplaceAsync(
+        _disk, DiskPath.Join(DiskPath.DirectoryOf(_identityPath), DivergedName), Encoding.UTF8.GetBytes(reason), cancellationToken);
 
     public async ValueTask DisposeAsync() => await _lock.DisposeAsync();
 

@@ -17,7 +17,7 @@ namespace SimGraph.Replication.Folder;
 
 /// <summary>Checks the files of a running node, and records a loss for the next start.</summary>
 internal sealed class FolderWatch(
-    IPlatform platform, ReplicaOptions options, WriteAheadLog log, LsmTree state, ReplicaInbox inbox, ILogger logger)
+    IPlatform platform, ReplicaOptions options, DataFolder folder, WriteAheadLog log, LsmTree state, ReplicaInbox inbox, ILogger logger)
 {
     private volatile string? _lost;
 
@@ -52,15 +52,15 @@ internal sealed class FolderWatch(
             && lost != DiskPath.Join(options.LogDirectory, MarkFile.Name);
         try
         {
-            // A cut in a later term than the log's keeps even a sole voter from campaigning.
-            if (lacksEntries || core.HasDiverged)
+            await (core.HasDiverged ? folder.RecordDivergenceAsync(failure.Message, cancellationToken) : Task.CompletedTask);
+            if (lacksEntries)
             {
+                // A cut in a later term than the log's keeps even a sole voter from campaigning.
                 await log.StopAsync();
                 await log.Files.RecordCutAsync(Math.Max(core.Term, core.Last.Term + 1), keepsEnd: true, cancellationToken);
             }
 
-            // For a node that has diverged, the state also records which entries are committed, so that no leader truncates them.
-            if ((lost is not null || core.HasDiverged) && await state.TrySaveAsync(cancellationToken))
+            if (lost is not null && await state.TrySaveAsync(cancellationToken))
             {
                 ReplicationLog.StateFlushed(logger, state.DurableSequence);
 

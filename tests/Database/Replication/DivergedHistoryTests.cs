@@ -53,13 +53,13 @@ public sealed class DivergedHistoryTests
             await cluster.DelayAsync(LongTime);
         }, founders: 1, chancePoints: false, violation: Divergence);
 
-        Restart(disk!, node: 1, founders: 1, static status => Assert.NotEqual(ConsensusRole.Leader, status.Role));
+        AssertRefusesStart(disk!, node: 1, founders: 1);
     }
 
     [Fact]
-    public void The_last_holder_of_a_write_records_that_it_is_committed()
+    public void The_last_holder_of_a_write_does_not_rejoin_a_cluster_that_lacks_it()
     {
-        (SimulatedDisk? disk, int holder, ulong written) = (null, 0, 0);
+        (SimulatedDisk? disk, int holder) = (null, 0);
         SimulatedCluster.Run(3, async cluster =>
         {
             await WriteAsync(cluster);
@@ -71,7 +71,7 @@ public sealed class DivergedHistoryTests
             cluster.Machines[away].Crash();
             await WriteAsync(cluster);
             await cluster.DelayAsync(SimulatedCluster.ElectionTimeout);
-            (disk, written) = (cluster.Machines[holder].Disk, cluster.Nodes[holder].Status.AppliedIndex);
+            disk = cluster.Machines[holder].Disk;
             foreach (Machine other in (Machine[])[cluster.Machines[old], cluster.Machines[away]])
             {
                 cluster.World.Network.Partition(cluster.Machines[holder], other);
@@ -86,21 +86,21 @@ public sealed class DivergedHistoryTests
             await cluster.DelayAsync(LongTime);
         }, chancePoints: false, violation: Divergence);
 
-        Restart(disk!, holder, founders: 3, status => Assert.Equal(written, status.AppliedIndex));
+        AssertRefusesStart(disk!, holder, founders: 3);
     }
 
-    /// <summary>Starts a node on the given disk, without the other members.</summary>
-    private static void Restart(SimulatedDisk disk, int node, int founders, Action<SimGraph.Replication.Node.ReplicaStatus> check)
+    private static void AssertRefusesStart(SimulatedDisk disk, int node, int founders)
     {
         FolderCopy left = disk.Copy();
-        SimulatedCluster.Run(founders, async cluster =>
+        RunResult result = SimulatedCluster.Run(founders, async cluster =>
         {
             cluster.Machines.Values.ToList().ForEach(static machine => machine.Crash());
             cluster.Machines[node].Disk.Restore(left);
             cluster.Boot(node);
             await cluster.DelayAsync(LongTime);
-            check(cluster.Nodes[node].Status);
-        }, founds: false);
+        }, founds: false, violation: "unhandled.DataFolderException");
+
+        Assert.Contains("different histories", result.Violation!.Message, StringComparison.Ordinal);
     }
 
     private static Task WriteAsync(SimulatedCluster cluster) => cluster.UseAsync(
