@@ -17,7 +17,8 @@ namespace SimGraph.Replication.Folder;
 
 /// <summary>Checks the files of a running node, and records a loss for the next start.</summary>
 internal sealed class FolderWatch(
-    IPlatform platform, ReplicaOptions options, DataFolder folder, WriteAheadLog log, LsmTree state, ReplicaInbox inbox, ILogger logger)
+    IPlatform platform, ReplicaOptions options, DataFolder folder, ConsensusCore core, WriteAheadLog log, LsmTree state,
+    ReplicaInbox inbox, ILogger logger)
 {
     private volatile string? _lost;
 
@@ -44,7 +45,7 @@ internal sealed class FolderWatch(
     }
 
     /// <summary>Called after a failure has ended the event loop. Acts only if a file is lost, or the core has diverged.</summary>
-    public async Task RecordAsync(Exception failure, ConsensusCore core, CancellationToken cancellationToken)
+    public async Task RecordAsync(Exception failure, CancellationToken cancellationToken)
     {
         string? lost = (failure as DiskException ?? failure.InnerException) is DiskException { Error: DiskError.NotFound } gone
             ? gone.Path : null;

@@ -297,7 +297,8 @@ public sealed class KnownLossTests
         return count;
     }
 
-    private static async Task ServeAsync(IPlatform platform, ulong accepted, Func<ReplicaNode, GraphClient, Task> use, int flushEntries = 999)
+    private static async Task ServeAsync(
+        IPlatform platform, ulong accepted, Func<ReplicaNode, GraphClient, Task> use, int flushEntries = 999)
     {
         ReplicaOptions options = ClusterAround.Options(1, 1) with { AcceptedCutTerm = accepted, FlushEntries = flushEntries };
         ReplicaNode node = new ReplicaNode(platform, options).TellToFound();
