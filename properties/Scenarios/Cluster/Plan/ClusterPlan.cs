@@ -95,6 +95,9 @@ public sealed record ClusterPlan
     /// <summary>The network and its random faults.</summary>
     public NetworkOptions Network { get; init; } = new();
 
+    /// <summary>Whether the nodes recover over links that buffer megabytes, as in front of a tunnel. Needs a limited bandwidth.</summary>
+    public bool BuffersLinks { get; init; }
+
     /// <summary>The random faults of every node's disk.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 

@@ -37,9 +37,9 @@ internal static class SlowLinks
         };
 
         // Buffers that hold the whole snapshot keep a ping behind it for longer than the limit of a write.
-        plan = draw("slow-links.buffers", 3) != 2 ? plan : plan with
+        plan = draw("slow-links.buffers", 2) != 1 ? plan : plan with
         {
-            Network = plan.Network with { WindowBytes = 4 << 20 },
+            BuffersLinks = true,
             SnapshotChunkBytes = Math.Min(plan.SnapshotChunkBytes, BytesPerSecond / 8),
             Options = [new PlannedOption("Replica.WriteLimit", Percent: 50)],
         };
