@@ -35,6 +35,9 @@ internal sealed class ScenarioLoadContext(string path, AssemblyDependencyResolve
         return
         [
             .. users.SelectMany(static one => one.GetReferencedAssemblies()).Append(simulation.GetName()).Select(static name => name.Name!),
+
+            // The servers of the user's SimGraph.Hosting share a kernel with the package SimGraph.Interception, which is loaded once.
+            .. PatchedRuntime.IsLoaded ? ["SimGraph.Posix"] : (string[])[],
             .. NewerLibraries.In(folder).Select(static file => System.IO.Path.GetFileNameWithoutExtension(file)),
             .. PatchedRuntime.IsCopy ? NamesInFrameworks() : [],
         ];

@@ -49,6 +49,7 @@ public sealed class BuiltProgramTests
     [InlineData("OldDiary", "describe", 0, "app/Diary.dll job describe;same assembly;same type;exit handler;")]
     [InlineData("Diary", "thread", 0, "foreground thread;exit handler;")]
     [InlineData("Diary", "signal", 0, "signal;exit handler;")]
+    [InlineData("Diary", "open", 0, "exit handler;")]
     [InlineData("Diary", "sleep", 143, "")]
     [InlineData("Diary", "fail", 3, "exit handler;")]
     [InlineData("Diary", "throw", null, "")]
@@ -64,6 +65,16 @@ public sealed class BuiltProgramTests
         await machine.Boot((_, _) => Task.FromResult(written = File.Exists("/app/log.txt") ? File.ReadAllText("/app/log.txt") : "")).Exited;
         Assert.Equal((code, log), ((await process.Exited).Code, written));
     });
+
+    [Fact]
+    public void A_forgotten_task_is_a_leak_in_a_scenario_too() => Assert.Equal("leak.outlived-stop", Runs.Of(static async (world, _) =>
+    {
+        Machine server = world.AddMachine("server", new());
+        server.Boot(new BuiltProgram("Diary", "--Forgets=1"));
+        await Task.Delay(1000);
+        await AddAsync("entry");
+        await server.StopAsync(Limit);
+    }).Violation?.Name);
 
     [Fact]
     public void An_exit_code_is_a_failure() => Assert.Contains(
@@ -86,6 +97,26 @@ public sealed class BuiltProgramTests
         }).Hash;
 
         Assert.Equal(Run(), Run());
+    }
+
+    [Theory]
+    [InlineData(0, null)]
+    [InlineData(1000, "unhandled.IndexOutOfRangeException")]
+    public void Random_faults_restart_a_program_that_gives_up_at_its_start_unless_that_is_a_mistake(int reads, string? violation)
+    {
+        RunResult result = Runs.Of(async (world, harness) =>
+        {
+            Machine peer = world.AddMachine("peer", new()), server = world.AddMachine("server", new());
+            peer.Boot(new BuiltProgram("Diary"));
+            peer.Crash();
+            server.Boot(new BuiltProgram("Diary", "--Needs=http://peer/about", $"--Reads={reads}"));
+            await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(2), [server], new() { Kinds = [MachineFaultKind.ClockDrift] });
+            peer.Restart();
+            await Task.Delay(10_000);
+            Assert.Equal("entry;", await AddAsync("entry"));
+        });
+
+        Assert.Equal((violation, true), (result.Violation?.Name, result.Counters.GetValueOrDefault("restarts") > 1));
     }
 
     [Theory]

@@ -29,10 +29,16 @@ public sealed class BuiltProgram
     /// <exception cref="ArgumentException">No such program exists.</exception>
     [MethodImpl(MethodImplOptions.NoInlining)]
     public BuiltProgram(string name, params IEnumerable<string> arguments)
+        : this(Assembly.GetCallingAssembly(), name, arguments)
+    {
+    }
+
+    internal BuiltProgram(Assembly caller, string name, IEnumerable<string> arguments)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
-        AssemblyLoadContext tests = AssemblyLoadContext.GetLoadContext(Assembly.GetCallingAssembly())!;
+        AssemblyLoadContext tests = AssemblyLoadContext.GetLoadContext(caller)!;
         _arguments = [.. arguments ?? throw new ArgumentNullException(nameof(arguments))];
+        using IDisposable? unwatched = InterceptedRun.PauseWatchdog();
         _build = PatchedRuntime.IsLoaded ? InterceptedRun.Really(() => ProgramBuild.Of(ProgramPaths.Find(name), tests)) : null;
     }
 

@@ -4,6 +4,7 @@
 // What no detour answers ends in a native call, which is refused unless it is known to be harmless. So nothing real changes.
 
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using SimGraph.Posix;
@@ -12,19 +13,22 @@ using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Rules.Protocols.PostgreSql;
 using SimGraph.Rules.Protocols.Redis;
+using SimGraph.Runtime;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Interception.Native;
 using SimGraph.Simulation.Interception.Processes;
+using SimGraph.Simulation.Interception.Programs;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
+using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Interception;
 
 /// <summary>The threads, timers, sockets, files and static fields of one run. Each part is created when the run first needs it.</summary>
-internal sealed class InterceptedRun : IInterception
+internal sealed class InterceptedRun : IInterception, ILibraryRun
 {
     // No real descriptor is this high. So a finalizer that uses a simulated handle has no effect on the real computer.
     private const int FirstHandle = 0x4000_0000, HandleStep = 4;
@@ -91,6 +95,14 @@ internal sealed class InterceptedRun : IInterception
             return (SimulatedProcess)(running.Intercepted ??= new SimulatedProcess(this, running));
         }
     }
+
+    public MachineProgram Caller => Process.Program;
+
+    public string? FindProject(string project) => ProgramPaths.FindProject(project);
+
+    public Func<IPlatform, CancellationToken, Task> ProgramOf(
+        string path, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> variables, Assembly tests) =>
+        new BuiltProgram(tests, path, arguments) { Variables = variables };
 
     /// <summary>The task of the running code, even in the callback of a timer.</summary>
     public SimulatedTask EnsureTask() => World.Scheduler.Current ?? Process.Incarnation.EnsureTimerTask();

@@ -24,7 +24,10 @@ internal sealed class SharedKernel(World world, Action healed)
 
     public RunCauses Causes { get; } = new(world);
 
-    public SystemCallFaults Faults => field ??= new(healed, Causes);
+    /// <summary>Wakes the calls that a fault has blocked.</summary>
+    public Action Healed { get; set; } = healed;
+
+    public SystemCallFaults Faults => field ??= new(() => Healed(), Causes);
 
     /// <summary>Receives each real path that a program reads or looks for. That of a folder which it lists ends with a slash.</summary>
     public Action<string>? UsingRealPath { get; init; }

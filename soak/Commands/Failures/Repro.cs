@@ -65,7 +65,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             ? TestText.Line($"A recorded run of {FindingText.List([.. run.Tests.Select(static test => test.Name)])}")
             : FormattableString.Invariant($"{title}, recorded: {artifact.Choices.Count} choices");
         Begin(heading, ReproduceCommand.For(path, scenario));
-        if (scenario is HostedScenario hosted && string.Join(", ", hosted.BuildsIn(artifact)) is [_, ..] builds)
+        if (string.Join(", ", (scenario as HostedScenario)?.BuildsIn(artifact) ?? artifact.Build.Started) is [_, ..] builds)
         {
             terminal.Out.WriteLine($"Recorded builds: {builds}");
         }
@@ -85,7 +85,8 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     {
         _runsOnlyPlan = scenario is not HostedScenario && artifact is { Plan: not null, Choices.Picks: false }
             && scenario.Build.DifferencesFrom(artifact.Build).Count > 0
-            && Replay.Run(scenario, artifact, new ScenarioRequest { Seed = 0, Abort = terminal.Interrupted }).Diverged;
+            && Replay.Run(scenario, artifact, new ScenarioRequest { Seed = 0, Abort = terminal.Interrupted })
+                is { Diverged: true, ChangedAssemblies.Count: > 0 };
         if (!_runsOnlyPlan)
         {
             return artifact;

@@ -10,6 +10,12 @@ namespace SimGraph.Simulation.Exploration;
 /// <param name="Modules">Assembly names and module versions, sorted by name.</param>
 public sealed record BuildIdentity(IReadOnlyList<KeyValuePair<string, Guid>> Modules)
 {
+    // No assembly has such a name.
+    private const string StartedMark = "started ";
+
+    /// <summary>The names of the programs and servers that the run has started.</summary>
+    internal IEnumerable<string> Started => Modules.Where(IsStarted).Select(static module => module.Key[StartedMark.Length..]).Distinct();
+
     /// <summary>Identifies the build of an assembly, the simulator, and all their references outside the .NET runtime.</summary>
     public static BuildIdentity Of(Assembly root)
     {
@@ -46,6 +52,22 @@ public sealed record BuildIdentity(IReadOnlyList<KeyValuePair<string, Guid>> Mod
         differences.UnionWith(other.Modules.Except(Modules).Select(module => module.Key));
         return [.. differences];
     }
+
+    /// <summary>Adds what a run has started. Only the run shows which programs and servers a scenario needs.</summary>
+    internal BuildIdentity With(RunResult run) => new(
+    [
+        .. Modules.Concat(run.Builds.Select(static build => KeyValuePair.Create(StartedMark + build.Key, build.Value)))
+            .OrderBy(static module => module.Key, StringComparer.Ordinal),
+    ]);
+
+    /// <summary>Like <see cref="DifferencesFrom"/>, for a replay. That may end before it has started all recorded programs.</summary>
+    internal IReadOnlyList<string> ChangesIn(RunResult replay, BuildIdentity recorded)
+    {
+        var own = new BuildIdentity([.. recorded.Modules.Where(static module => !IsStarted(module))]);
+        return [.. DifferencesFrom(own), .. new BuildIdentity([.. With(replay).Modules.Except(recorded.Modules)]).Started];
+    }
+
+    private static bool IsStarted(KeyValuePair<string, Guid> module) => module.Key.StartsWith(StartedMark, StringComparison.Ordinal);
 
     private static Assembly? TryLoad(AssemblyName reference)
     {

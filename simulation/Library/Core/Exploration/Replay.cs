@@ -33,7 +33,7 @@ public static class Replay
             outcome = new ScenarioOutcome(DivergedBeforeStart(artifact.Seed, exception.Message), Options: []);
         }
 
-        return new ReplayReport(artifact, outcome, scenario.Build.DifferencesFrom(artifact.Build));
+        return new ReplayReport(artifact, outcome, scenario.Build.ChangesIn(outcome.Result, artifact.Build));
     }
 
     private static RunResult DivergedBeforeStart(ulong seed, string message) => new()

@@ -55,7 +55,7 @@ internal static class RunRecorder
         Profile = request.Profile,
         Seed = request.Seed,
         Options = outcome.Options,
-        Build = scenario.Build,
+        Build = scenario.Build.With(outcome.Result),
         Violation = outcome.Result.Violation?.With(SectionKind.Context, Cut(choices)),
         Hash = outcome.Result.Hash,
         Steps = outcome.Result.Steps,

@@ -44,6 +44,7 @@ public static class RandomFaults
         RandomFaultSource source = world.Options.RandomFaults ?? new(Profiles.Swarm, given: null);
         RandomFaultPlan plan = source.Take(world, duration, machines.Count, options);
         var player = new RandomFaultPlayer(world, harness.Clock, machines, options.LongestOutage);
+        machines.ToList().ForEach(static machine => machine.Supervision |= Supervision.AtStart);
         await using (var faults = new TaskScope(harness.Tasks, "faults"))
         {
             new MachineFaults(world, harness, plan.Faults, RandomFaultPlayer.StopTimeout, new Restarted(machines), faults)

@@ -20,7 +20,10 @@ internal static class GracefulExit
         }
 
         process.StopPolicy.BeginStop();
-        var check = new StopCheck(process, Outlived, left => MessageOf(process, string.Join('\n', Shortened(left))));
+        var check = new StopCheck(process, Outlived, left => MessageOf(process, string.Join('\n', Shortened(left))))
+        {
+            EndsProcess = process.IsBuilt,
+        };
         if (check.Begin(couldWait: true) || process.QueuedWork > 0)
         {
             ConcludeAfter(StopPolicy.Instant);
@@ -75,9 +78,11 @@ internal static class GracefulExit
         exit();
     }
 
-    // A scenario is not stopped: its end is the end of the run, and it may abandon its own waits.
-    private static bool HasLeftovers(Incarnation process) =>
-        EntriesOf(process).Count > 0 || (process.Machine != process.World.Harness && process.AsyncMethods.Waiting().Count > 0);
+    // A scenario is not stopped: its end is the end of the run, and it may abandon its own waits. The clients of its servers keep
+    // pools of connections, with timers and threads.
+    private static bool HasLeftovers(Incarnation process) => process.Machine == process.World.Harness
+        ? EntriesOf(process).Any(entry => !process.World.HasServers || entry.Kind == LedgerKind.Task)
+        : EntriesOf(process).Count > 0 || process.AsyncMethods.Waiting().Count > 0;
 
     private static IReadOnlyList<LedgerEntry> EntriesOf(Incarnation process) => process.Machine.CallsAreAwaited
         ? process.Ledger.Snapshot() : [.. process.Ledger.Snapshot().Where(static entry => !StopPolicy.MayStay(entry))];

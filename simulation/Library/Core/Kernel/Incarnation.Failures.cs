@@ -10,6 +10,12 @@ public sealed partial class Incarnation
     /// <summary>Whether it has had an error on which a correct program may give up.</summary>
     internal bool MayFail { get; set; }
 
+    /// <summary>Is asked when an exception or an exit code ends a built program. Returns whether the program will be restarted.</summary>
+    internal Func<Exception, bool>? GivesUp { get; set; }
+
+    /// <summary>Whether it runs a built program, and not a function.</summary>
+    internal bool IsBuilt => GivesUp is not null;
+
     /// <summary>How it has ended; null while it is alive.</summary>
     internal ProcessExit? Exit { get; private set; }
 

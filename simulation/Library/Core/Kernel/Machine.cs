@@ -79,6 +79,8 @@ public sealed class Machine
 
     internal int Boots { get; private set; }
 
+    internal Supervision Supervision { get; set; }
+
     internal bool ChangesAreAwaited => Options.ChangesAreAwaited;
 
     internal bool CallsAreAwaited { get; }
@@ -326,7 +328,7 @@ public sealed class Machine
     /// <summary>Ends the process with a failure, which is a violation unless the scenario expects it.</summary>
     internal void EndWithFailure(Exception failure)
     {
-        if (!ExpectsFailure(failure) && Process?.IsExcused(failure) is not true)
+        if (!ExpectsFailure(failure) && Process?.IsExcused(failure) is not true && Process?.GivesUp?.Invoke(failure) is not true)
         {
             World.Fail(Violation.OfUnhandled(failure, Name, "failed").WithSubject($"the program of {Name}"));
         }

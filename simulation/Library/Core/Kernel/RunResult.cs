@@ -51,6 +51,9 @@ public sealed record RunResult
     /// <summary>How often a thread was preempted.</summary>
     internal long Preemptions { get; init; }
 
+    /// <summary>The programs and servers that the scenario has started, with the versions of their builds.</summary>
+    internal IReadOnlyList<KeyValuePair<string, Guid>> Builds { get; init; } = [];
+
     /// <summary>The positions in a hosted plan of the faults that have begun.</summary>
     internal IReadOnlyList<int> BegunFaults { get; init; } = [];
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
@@ -143,7 +144,14 @@ internal sealed partial class Scheduler
         SynchronizationContext.SetSynchronizationContext(task);
         try
         {
-            item.Callback(item.State);
+            if (incarnation.IsNative)
+            {
+                CallWithoutInterception(in item);
+            }
+            else
+            {
+                item.Callback(item.State);
+            }
         }
 #pragma warning disable CA1031 // Nothing may escape from a step: the world decides what the exception means.
         catch (Exception exception)
@@ -162,6 +170,13 @@ internal sealed partial class Scheduler
         Current = null;
         AfterTurn?.Invoke();
         Invariants?.Check();
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void CallWithoutInterception(in ReadyItem item)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        item.Callback(item.State);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

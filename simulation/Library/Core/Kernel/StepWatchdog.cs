@@ -33,6 +33,9 @@ internal sealed class StepWatchdog : IDisposable
 
     private StepWatchdog(World world) => _world = world;
 
+    /// <summary>Occurs on the thread of the watchdog when a step has exceeded its time.</summary>
+    public event Action? Expired;
+
     /// <summary>The verdict on a step that has exceeded its time; null if none has.</summary>
     public Violation? Overdue => _overdue;
 
@@ -137,6 +140,7 @@ internal sealed class StepWatchdog : IDisposable
         {
             _overdue = ViolationAt(RunningMethods());
             _world.Scheduler.Halt();
+            Expired?.Invoke();
         }
         else if (hasFailed && !_isStuck && step.Limit.IsReached())
         {

@@ -39,6 +39,11 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
         {
             _world.Scheduler.Schedule(this, Math.Max(remaining, TimeSpan.TicksPerSecond));
         }
+        else if (_process.IsNative)
+        {
+            // As in a container engine. The timeouts of a database server are no finding about its clients.
+            _process.Machine.Crash();
+        }
         else
         {
             string machine = _process.Machine.Name;

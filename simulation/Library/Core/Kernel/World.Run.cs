@@ -176,6 +176,7 @@ public sealed partial class World
         EventsFired = Scheduler.EventsFired,
         ExtraWork = ExtraWork + ThreadWork,
         Preemptions = Preemptions,
+        Builds = [.. Builds.Distinct()],
         VirtualTime = Now,
         Violation = Violation is null ? null : WithoutSecrets(Violation),
         Further = Violation is null ? []

@@ -103,6 +103,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     public ShrinkReport? Shrink(FailingCase failing, bool includesReport = false)
     {
         var options = new ShrinkOptions { Time = ShrinkTime, Jobs = Jobs, IncludesReport = includesReport };
+        options = options with { FitsRuns = ShrinkTime == DefaultShrinkTime && !includesReport };
         return new Shrinker((IPlannedScenario)scenario, failing, options) { Progress = Progress }.Run(StopShrinking);
     }
 

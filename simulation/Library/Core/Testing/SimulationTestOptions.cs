@@ -15,7 +15,10 @@ public sealed record SimulationTestOptions
     /// <summary>The fault profile; one of <see cref="Profiles"/>. In a function, it sets how often random faults strike.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
-    /// <summary>The time limit for shrinking the plan of a failed run; zero to skip shrinking. Default 5 seconds.</summary>
+    /// <summary>
+    /// The time limit for shrinking the plan of a failed run; zero to skip shrinking. Default 5 seconds. With built programs or servers,
+    /// that default grows to the time of 20 runs, up to two minutes.
+    /// </summary>
     public TimeSpan ShrinkTime { get; init; } = FailureAnalysis.DefaultShrinkTime;
 
     /// <summary>

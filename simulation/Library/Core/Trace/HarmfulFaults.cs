@@ -15,6 +15,9 @@ internal class HarmfulFaults : ITraceObserver
     /// <summary>Whether there has been such a fault, or a process has been told to stop or has ended.</summary>
     public bool HasFaults { get; set; }
 
+    /// <summary>Also receives the faults and events.</summary>
+    public ITraceObserver? Next { get; set; }
+
     /// <summary>The kind of the latest fault; null if it was harmless.</summary>
     protected string? Counted { get; private set; }
 
@@ -22,6 +25,7 @@ internal class HarmfulFaults : ITraceObserver
     {
         Counted = Harmless.Contains(kind) ? null : kind;
         HasFaults |= Counted is not null;
+        Next?.OnFault(kind);
     }
 
     public virtual void OnEvent(TraceKind kind, Machine? machine, long first, long second)
@@ -32,6 +36,8 @@ internal class HarmfulFaults : ITraceObserver
         {
             _ = kind == TraceKind.Boot ? _exposed.Remove(machine) : _exposed.Add(machine);
         }
+
+        Next?.OnEvent(kind, machine, first, second);
     }
 
     /// <summary>Whether a fault can have failed a file or an outgoing connection of the machine's present process.</summary>

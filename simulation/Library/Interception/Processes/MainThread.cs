@@ -15,6 +15,8 @@ internal static class MainThread
         CancellationToken stop)
     {
         process.Build = build;
+        process.Machine.World.Builds.Add(build.Identity);
+        ProgramRestarts.Of(process.Machine).Watch(process);
         Environment.CurrentDirectory = ProgramBuild.VisibleFolder;
         EnvironmentDetours.Prepare(build.Entry, [build.Entry.Location, .. arguments], variables);
         build.Settings.ToList().ForEach(static one => AppContext.SetData(one.Key, one.Value));
@@ -45,7 +47,13 @@ internal static class MainThread
                 foreground.Join();
             }
 
-            _ = ExitDetours.RaiseExit(code) is { } failure ? ended.TrySetException(failure) : ended.TrySetResult();
+            Exception? failure = ExitDetours.RaiseExit(code);
+            if (failure is null && ProgramRestarts.Of(process.Machine).GivesUp(process, failure: null))
+            {
+                process.Machine.ExitHosted(failure: null);
+            }
+
+            _ = failure is null ? ended.TrySetResult() : ended.TrySetException(failure);
         }
 #pragma warning disable CA1031 // The machine decides what the exception means.
         catch (Exception failure)

@@ -4,6 +4,7 @@
 // the new build finds what the old one has written beside itself.
 
 using System.Collections.Concurrent;
+using System.IO.Hashing;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
@@ -30,6 +31,8 @@ internal sealed class ProgramBuild
             .Select(static root => Path.TrimEndingDirectorySeparator((string)root!)).FirstOrDefault(static root => root.EndsWith(WebRoot));
         Mounts = [.. webRoot is null || Directory.Exists(Path.Join(Folder, WebRoot)) ? [] : new[] { (WebRoot, webRoot) }, ("", Folder)];
         Settings = SettingsOf(entry);
+        byte[] versions = [.. Context.Files.SelectMany(static file => ProgramContext.VersionOf(file).ToByteArray())];
+        Identity = new(Path.GetFileName(entry), new Guid(XxHash128.Hash(versions)));
     }
 
     /// <summary>The folder in which a process sees its build, without a separator at its end.</summary>
@@ -41,6 +44,9 @@ internal sealed class ProgramBuild
     public ProgramContext Context { get; }
 
     public Assembly Entry { get; }
+
+    /// <summary>Its name in recordings, and a version that covers all of its assemblies.</summary>
+    public KeyValuePair<string, Guid> Identity { get; }
 
     /// <summary>The real folders that appear in <see cref="VisibleFolder"/>, by their paths within it. The first match applies.</summary>
     public (string Path, string RealFolder)[] Mounts { get; }

@@ -59,6 +59,13 @@ internal sealed class ProgramContext(string entry, RewrittenCopies copies, Assem
         }
     }
 
+    public static Guid VersionOf(string file)
+    {
+        using var image = new PEReader(File.OpenRead(file));
+        MetadataReader? metadata = image.HasMetadata ? image.GetMetadataReader() : null;
+        return metadata?.GetGuid(metadata.GetModuleDefinition().Mvid) ?? Guid.Empty;
+    }
+
     /// <summary>Returns the file of the build for which an assembly stands; null if there is none.</summary>
     public string? FindFile(Assembly assembly) => _files.GetValueOrDefault(assembly)
         ?? (_twins.GetValueOrDefault($"{assembly.GetName().Name}") == assembly ? FileOf(assembly.GetName()) : null);
@@ -84,13 +91,6 @@ internal sealed class ProgramContext(string entry, RewrittenCopies copies, Assem
     {
         using var real = new RealScope();
         return _resolver.ResolveUnmanagedDllToPath(unmanagedDllName) is { } path ? LoadUnmanagedDllFromPath(path) : 0;
-    }
-
-    private static Guid VersionOf(string file)
-    {
-        using var image = new PEReader(File.OpenRead(file));
-        MetadataReader metadata = image.GetMetadataReader();
-        return metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
     }
 
     // Only the patched frameworks of the tests can run, so they also replace a package that has one of their assemblies.

@@ -9,28 +9,33 @@ internal static class ProgramPaths
     /// <exception cref="ArgumentException">The name leads to no program.</exception>
     public static string Find(string name)
     {
-        // Each line is the name of a project and the path of its assembly.
-        string list = Path.Join(PatchedRuntime.OutputFolder, PatchedFiles.Folder, PatchedFiles.Projects);
-        (string Project, string Path)[] projects =
-        [
-            .. from line in File.Exists(list) ? File.ReadLines(list) : []
-               let parts = line.Split('|')
-               select (parts[0], Path.GetFullPath(parts[1].Replace('\\', '/'), PatchedRuntime.OutputFolder)),
-        ];
-        string path = Array.Find(projects, one => one.Project == name || Path.GetFileNameWithoutExtension(one.Path) == name).Path
-            ?? Path.GetFullPath(name, PatchedRuntime.OutputFolder);
+        string path = FindProject(name) ?? Path.GetFullPath(name, PatchedRuntime.OutputFolder);
         if (File.Exists(path))
         {
             return HasEntryPoint(path) ? path
                 : throw new ArgumentException($"{path} is not the .dll of a .NET program with an entry point", nameof(name));
         }
 
-        string[] programs = [.. projects.Where(static one => File.Exists(one.Path) && HasEntryPoint(one.Path))
-            .Select(static one => one.Project).Order(StringComparer.Ordinal)];
+        string[] programs = [.. Projects().Where(static one => File.Exists(one.Assembly) && HasEntryPoint(one.Assembly))
+            .Select(static one => Path.GetFileNameWithoutExtension(one.File)).Order(StringComparer.Ordinal)];
         throw new ArgumentException(
             $"{name} is not a program that the test project references ({(programs is [] ? "it has none" : string.Join(", ", programs))}), "
                 + $"and the file {path} does not exist",
             nameof(name));
+    }
+
+    /// <summary>Returns the assembly of a referenced project, by its name, that of its assembly, or the full path of its file.</summary>
+    public static string? FindProject(string name) => Projects().FirstOrDefault(one =>
+        one.File == name || Path.GetFileNameWithoutExtension(one.File) == name || Path.GetFileNameWithoutExtension(one.Assembly) == name)
+        .Assembly;
+
+    private static IEnumerable<(string File, string Assembly)> Projects()
+    {
+        static string FullPathOf(string path) => Path.GetFullPath(path.Replace('\\', '/'), PatchedRuntime.OutputFolder);
+        string list = Path.Join(PatchedRuntime.OutputFolder, PatchedFiles.Folder, PatchedFiles.Projects);
+        return from line in File.Exists(list) ? File.ReadLines(list) : []
+               let parts = line.Split('|')
+               select (FullPathOf(parts[0]), FullPathOf(parts[1]));
     }
 
     private static bool HasEntryPoint(string path)

@@ -73,7 +73,13 @@ internal sealed class SocketDescriptor : IDisposable
     public SocketError Listen(int backlog)
     {
         using SimulatedTask.Interruption asKernel = Process.Incarnation.EnsureOwnTask().Enter();
-        return ErrorOf(Socket.Listen(backlog));
+        int error = Socket.Listen(backlog);
+        if (error == 0)
+        {
+            Process.Program.OnListen();
+        }
+
+        return ErrorOf(error);
     }
 
     /// <summary>After <see cref="SocketError.WouldBlock"/>, a further call gives the result once <see cref="CanEndConnect"/>.</summary>

@@ -29,6 +29,14 @@ internal sealed class FaultTrail
     public static FaultMark? OfAnswer(ProgramCauses program, Machine server, bool countsDelays) => program.Run.Latest is null ? null
         : new FaultTrail(program.Now - FaultMark.ReactionTime, countsDelays).InServer(program.Run.Of(server));
 
+    /// <summary>Explains why a call to any server may just have failed.</summary>
+    public static FaultMark? OfRecentCall(ProgramCauses program) => (
+        from peer in program.Peers
+        let since = program.Now - FaultMark.ReactionTime
+        where peer.IsCalled
+        select peer.Outage ?? peer.Error?.Since(since) ?? (peer.TrafficAt >= since ? OfAnswer(program, peer.Machine, false) : null))
+        .FirstOrDefault(static cause => cause is not null);
+
     /// <summary>Explains why nothing listens on a port.</summary>
     public static FaultMark? OfRefusal(ProgramCauses program, Machine server)
     {

@@ -24,6 +24,9 @@ internal static class Jobs
                     Log("foreground thread");
                 }).Start();
                 break;
+            case "open":
+                File.Create("open.txt").WriteByte(1);
+                break;
             case "sleep":
                 Thread.Sleep(Timeout.Infinite);
                 break;

@@ -8,6 +8,12 @@ if (args is ["job", string job])
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllers();
 WebApplication app = builder.Build();
+if (app.Configuration["Needs"] is { } needed)
+{
+    using var http = new HttpClient();
+    _ = (await http.GetStringAsync(new Uri(needed)))[app.Configuration.GetValue<int>("Reads")];
+}
+
 app.MapStaticAssets();
 app.MapControllers();
 app.Run();

@@ -24,6 +24,9 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     /// <summary>The report repeats the result with its events, and varies it. That takes about as long as this many plain runs.</summary>
     private const int RunsOfReport = 6;
 
+    private const int FittedRuns = 20;
+
+    private static readonly TimeSpan FittedMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan TimeMax = TimeSpan.FromDays(1);
     private static readonly TimeSpan BriefMax = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan WarmUpMax = TimeSpan.FromSeconds(30);
@@ -32,7 +35,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     private static readonly TimeSpan GraceMax = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _clock = new();
-    private readonly TimeSpan _time = Min(options.Time, TimeMax);
+    private TimeSpan _time = Min(options.Time, TimeMax);
     private IShrinkPasses _passes = null!;
     private CancellationToken _cancellation;
     private TimeSpan _deadline;
@@ -83,6 +86,8 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
             return null;
         }
 
+        TimeSpan fitted = options.FitsRuns && First.Result.Builds.Count > 0 ? Min(_clock.Elapsed * FittedRuns, FittedMax) : TimeSpan.Zero;
+        _time = fitted > _time ? fitted : _time;
         _deadline = _isWarmingUp ? _clock.Elapsed + Min(_time * WarmUpFactor, _time + WarmUpMax) : _time;
         ReserveTimeForReport(_isWarmingUp ? TimeSpan.Zero : _clock.Elapsed);
         Keep(Smallest, First);

@@ -12,6 +12,9 @@ public sealed record ShrinkOptions
     /// <summary>Whether the search ends early enough that the report of its result fits the time limit too.</summary>
     internal bool IncludesReport { get; init; }
 
+    /// <summary>Whether <see cref="Time"/> is a default, which grows if the scenario's programs and servers make each run slow.</summary>
+    internal bool FitsRuns { get; init; }
+
     /// <exception cref="ArgumentOutOfRangeException">A value is out of range.</exception>
     public void Validate()
     {

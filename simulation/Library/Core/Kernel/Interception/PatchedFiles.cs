@@ -55,7 +55,7 @@ internal static class PatchedFiles
     /// </summary>
     public const string Assemblies = "assemblies.txt";
 
-    /// <summary>The file in the folder with a line for each referenced project, such as <c>Shop|../../Shop/bin/Shop.dll</c>.</summary>
+    /// <summary>The file in the folder with a line for each referenced project: its file, <c>|</c> and its assembly.</summary>
     public const string Projects = "projects.txt";
 
     /// <summary>The folder, beside the patched core library, with the copy of the patcher that rewrites what a run loads.</summary>

@@ -1,6 +1,4 @@
-using SimGraph.Simulation.Kernel.Interception;
-
-namespace SimGraph.Simulation.Interception;
+namespace SimGraph.Simulation.Kernel.Interception;
 
 /// <summary>Lets .NET behave as usual on this thread, also in its waits, until it is disposed.</summary>
 internal readonly ref struct RealScope
