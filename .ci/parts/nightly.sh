@@ -140,6 +140,7 @@ nightly_locks() {
 nightly_databases() {
     prepare
     step "databases" .ci/checks/databases --from "$seed"
+    marked_tests databases tests/Servers
 }
 
 nightly_servers() {

@@ -20,6 +20,9 @@ internal sealed class NativeActivity
     /// <summary>Called after each step of a native thread.</summary>
     public Action? Stepped { get; set; }
 
+    /// <summary>Ends a step that computes without end, by killing its process. Any real thread may call it.</summary>
+    public void KillRunning() => Running?.Tracee.KillProcess();
+
     /// <summary>
     /// Adds up the real CPU time of each process that is running at two consecutive calls. That is exact for a step that does not end.
     /// For one real thread, which may be any. It does not allocate.

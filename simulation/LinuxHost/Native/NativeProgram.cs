@@ -141,8 +141,17 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
         return -ErrorNumber.NotImplemented;
     }
 
-    public void Fail(TracingException exception) =>
+    public void Fail(TracingException exception)
+    {
+        // In a scenario, the watchdog kills a process whose step does not end.
+        if (Machine.World.Watchdog?.Overdue is { } overdue)
+        {
+            Machine.Fail(overdue.Class, overdue.Name, $"a native program on {Machine.Name} computes without end, and makes no system call");
+            return;
+        }
+
         Machine.Fail(ViolationClass.Harness, CannotTrace, $"{Machine.Name} cannot run: {exception.Message}");
+    }
 
     /// <summary>Kills the real processes and frees the real resources, when the machine stops or the run has ended.</summary>
     public void Release()

@@ -127,6 +127,7 @@ internal sealed partial class NativeThread
             if (stop == Tracee.CallStop)
             {
                 (_quantum, _spins) = (_quantum - 1, 0);
+                World.ExtraWork++;
                 Dispatch();
             }
             else if (stop == Tracee.SpinStop)

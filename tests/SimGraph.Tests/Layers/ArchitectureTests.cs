@@ -44,6 +44,7 @@ public sealed class ArchitectureTests
         ["Patching"] = ["Model", "Patching"],
         ["Guest"] = ["Model", "Patching", "Guest"],
         ["Driver"] = ["Model", "Patching", "Driver"],
+        ["Services"] = ["Model", "Guest", "Driver", "Services"],
         [EntryPoints] = ["Model", "Patching", "Driver", EntryPoints],
     };
 
@@ -135,8 +136,13 @@ public sealed class ArchitectureTests
             where layer is "Driver" or "Guest" && !MayUse(type, layer)
             select $"{type.Name} imports {layer}";
 
-        // The public method HostedSystem.Load reads Compose files.
-        Assert.Equal(["HostedSystem uses SystemReader", "HostedSystem imports Driver"], wrongUses.Concat(wrongImports));
+        // The public methods HostedSystem.Load and HostedService.FromImage use the reader of Compose files.
+        Assert.Equal(
+            [
+                "HostedService imports Driver", "HostedService uses SystemReader", "HostedSystem imports Driver",
+                "HostedSystem uses SystemReader",
+            ],
+            wrongUses.Concat(wrongImports).Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -94,6 +94,7 @@ internal sealed unsafe class Tracer : IDisposable
 
     private void Serve()
     {
+        using var pin = new ProcessorPin();
         while (!_isDisposed)
         {
             Wait(Asked);

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Hosting.Patching;
 using SimGraph.Rules.Coverage;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -20,6 +21,7 @@ namespace SimGraph.Hosting.Driver.Launching;
 /// <param name="machines">The commands, in text form.</param>
 /// <param name="cancellation">Cancels the preparation.</param>
 internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadOnlyList<string> machines, CancellationToken cancellation)
+    : IJobRunner
 {
     // Each hosted process needs its own processor, and the first is reserved for the simulator.
     private const int SpareProcessors = 9;
@@ -80,6 +82,12 @@ internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadO
 
         // Services restart often, and compiling their code again would take half of the run.
         return run(process, request with { IsWarm = request.IsWarm || request.Plan.System.Rules.HasContainers });
+    }
+
+    public RunResult RunJob(HostedRequest request, Action<string> print, CancellationToken abort)
+    {
+        using RunProcess process = Start(request);
+        return process.Run(request, new ScenarioRequest { Seed = request.Seed, Abort = abort }, line => print(OutputLine.Parse(line).Text));
     }
 
     public RunProcess Start(HostedRequest request)

@@ -22,9 +22,9 @@ namespace SimGraph.Hosting.Driver.Scenarios;
 
 /// <summary>A cache of the folders that simulated jobs create, each named by a hash of its inputs. Processes may share it.</summary>
 /// <param name="cache">Created when the first folder is added.</param>
-/// <param name="launcher">Starts the processes of the jobs.</param>
+/// <param name="launcher">Executes the jobs.</param>
 /// <param name="progress">Receives a message before each job.</param>
-internal sealed class DataFolders(string cache, RunLauncher launcher, Action<string> progress) : IDataFolders
+internal sealed class DataFolders(string cache, IJobRunner launcher, Action<string> progress) : IDataFolders
 {
     private const int PrintedMax = 8;
     private const string LockFile = ".lock";
@@ -33,7 +33,8 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
 
     private readonly List<string> _used = [];
 
-    private static string Build => PlanText.Write(BuildIdentity.Of(typeof(DataFolders).Assembly));
+    // Each runner schedules a job in its own way, and a run must not depend on which of them has filled the cache.
+    private string Build => $"{launcher.GetType().Name} {PlanText.Write(BuildIdentity.Of(typeof(DataFolders).Assembly))}";
 
     /// <summary>Returns whether a folder that this instance has returned was deleted since the last call.</summary>
     public bool HasLostFolder() => _used.RemoveAll(static folder => !Directory.Exists(folder)) > 0;
@@ -138,7 +139,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         }
     }
 
-    private static string KeyOf(InstalledServer server, HostedService job, ServiceVolume data)
+    private string KeyOf(InstalledServer server, HostedService job, ServiceVolume data)
     {
         using FileStream program = File.OpenRead(server.Path);
         return ContentCache.KeyOf(
@@ -173,8 +174,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
     private void Run(HostedRequest request, string subject, Func<Violation, bool> isAccepted, CancellationToken cancellation)
     {
         List<string> printed = [];
-        using RunProcess process = launcher.Start(request);
-        RunResult result = process.Run(request, new ScenarioRequest { Seed = request.Seed, Abort = cancellation }, Keep);
+        RunResult result = launcher.RunJob(request, Keep, cancellation);
         cancellation.ThrowIfCancellationRequested();
         if (result.Violation is { } violation && !isAccepted(violation))
         {
@@ -184,7 +184,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
 
         void Keep(string line)
         {
-            printed.Add($"  {OutputLine.Parse(line).Text}");
+            printed.Add($"  {line}");
             printed.RemoveRange(0, Math.Max(0, printed.Count - PrintedMax));
         }
     }

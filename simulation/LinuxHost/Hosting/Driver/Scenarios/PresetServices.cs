@@ -39,7 +39,7 @@ internal sealed class PresetServices(Action<string> progress)
     /// <param name="launcher">Runs the jobs that create data folders.</param>
     /// <param name="cancellation">Cancels those jobs.</param>
     /// <exception cref="UsageException">A server is not installed, or its data folder cannot be initialised.</exception>
-    public HostedPlan Prepare(HostedPlan plan, RunLauncher launcher, CancellationToken cancellation)
+    public HostedPlan Prepare(HostedPlan plan, IJobRunner launcher, CancellationToken cancellation)
     {
         if (!PlanServers.Of(plan).Any() && !plan.System.Services.Any(service => BootsAlone(plan.System, service)))
         {
@@ -65,7 +65,7 @@ internal sealed class PresetServices(Action<string> progress)
     }
 
     /// <summary>Returns null unless the container is the server of an image, and boots without looking for other machines.</summary>
-    public FirstBoot? BootContainer(HostedService service, RunLauncher launcher, CancellationToken cancellation)
+    public FirstBoot? BootContainer(HostedService service, IJobRunner launcher, CancellationToken cancellation)
     {
         lock (_gate)
         {
@@ -100,14 +100,14 @@ internal sealed class PresetServices(Action<string> progress)
     }
 
     /// <summary>Removes the data folders that killed commands have begun.</summary>
-    public static void RemoveUnfinished(RunLauncher launcher) => ScratchFolder.RemoveAbandonedIn(CacheOf(launcher));
+    public static void RemoveUnfinished(IJobRunner launcher) => ScratchFolder.RemoveAbandonedIn(CacheOf(launcher));
 
     private static string DescribeUse(HostedService service, InstalledServer server) =>
         $"{service.Name} uses {server.Describe(service.Image!)}.";
 
-    private static string CacheOf(RunLauncher launcher) => Path.Join(launcher.Cache, "data");
+    private static string CacheOf(IJobRunner launcher) => Path.Join(launcher.Cache, "data");
 
-    private DataFolders FoldersOf(RunLauncher launcher) => _folders ??= new(CacheOf(launcher), launcher, progress);
+    private DataFolders FoldersOf(IJobRunner launcher) => _folders ??= new(CacheOf(launcher), launcher, progress);
 
     // The first boot of any other service depends on its peers, or on what a script has prepared.
     private static bool BootsAlone(HostedSystem system, HostedService service) =>

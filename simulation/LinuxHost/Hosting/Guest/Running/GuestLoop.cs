@@ -5,6 +5,7 @@ using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Running;

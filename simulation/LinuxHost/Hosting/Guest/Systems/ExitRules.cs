@@ -10,7 +10,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Guest.Systems;
 
 /// <summary>Decides which exits of a system's services are tolerated, because the service has given up after a fault.</summary>
-internal sealed class ExitRules(HostedSystem system, SystemMachines machines, RunVerdicts verdicts)
+internal sealed class ExitRules(SystemMachines machines, ExitVerdicts verdicts)
 {
     // A service may still meet the effects of a fault after the healing, such as a dead connection.
     private const int ExitsAfterHealingMax = 3;
@@ -87,7 +87,7 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
     private string? ReasonFor(Replica replica, MachineProgram process, HostedExit exit)
     {
         HostedService service = replica.Service;
-        if (SystemPlan.IsTest(system, service))
+        if (SystemPlan.IsTest(machines.System, service))
         {
             return null;
         }
@@ -107,7 +107,7 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
         bool isStopping = replica.Machine.Process!.StopRequest.IsCancellationRequested;
         bool hasStoppedCleanly = isStopping && exit is { Failure: null, Code: 0 or TerminationSignal.ExitCode };
         if (hasStoppedCleanly || (isStopping && machines.Phase == RunPhase.Stop)
-            || !SystemPlan.Restarts(system, service, exit.Code) || !GivesUp(replica, process, exit))
+            || !SystemPlan.Restarts(machines.System, service, exit.Code) || !GivesUp(replica, process, exit))
         {
             return null;
         }

@@ -12,6 +12,7 @@ using SimGraph.Posix.Files;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Hosting.Guest.Systems;
 
@@ -23,7 +24,7 @@ internal sealed class SystemMachines
 
     private readonly World _world;
     private readonly TimeProvider _clock;
-    private readonly TaskScope _restarts;
+    private readonly TaskScope? _restarts;
     private readonly Func<Machine, HostedCommand, Incarnation> _boot;
     private readonly List<Replica> _replicas = [];
     private readonly List<Machine> _all = [];
@@ -32,10 +33,10 @@ internal sealed class SystemMachines
     /// <param name="system">A valid system whose programs are assemblies.</param>
     /// <param name="world">Receives one machine for each replica.</param>
     /// <param name="clock">A clock that no fault affects.</param>
-    /// <param name="restarts">Owns the delays before restarts.</param>
+    /// <param name="restarts">Owns the delays before restarts; null if they may outlast the scenario.</param>
     /// <param name="boot">Starts a command on a machine that is off.</param>
     public SystemMachines(
-        HostedSystem system, World world, TimeProvider clock, TaskScope restarts, Func<Machine, HostedCommand, Incarnation> boot)
+        HostedSystem system, World world, TimeProvider clock, TaskScope? restarts, Func<Machine, HostedCommand, Incarnation> boot)
     {
         (System, _world, _clock, _restarts, _boot) = (system, world, clock, restarts, boot);
         foreach (HostedService service in SystemPlan.InMachineOrder(system))
@@ -64,17 +65,18 @@ internal sealed class SystemMachines
     public HostedService ServiceOf(Machine machine) => ReplicaOf(machine).Service;
 
     /// <summary>
-    /// Adds a service during the run, and returns its machines, which are off until <see cref="Start"/>. They are named, restarted, healed
+    /// Adds services during the run, and returns their machines, which are off until <see cref="Start"/>. They are named, restarted, healed
     /// and stopped like the others.
     /// </summary>
-    /// <param name="service">A service whose program is built. The server of a preset needs its prepared variables and volumes.</param>
-    /// <exception cref="InvalidSystemException">The service is invalid, its name is taken, or there are too many machines.</exception>
-    public IReadOnlyList<Machine> Add(HostedService service)
+    /// <param name="services">Their programs are built. The server of a preset needs its prepared variables and volumes.</param>
+    /// <exception cref="InvalidSystemException">A service is invalid, its name is taken, or there are too many machines.</exception>
+    public IReadOnlyList<Machine> Add(params IReadOnlyList<HostedService> services)
     {
-        SystemValidation.CheckAdded(System, service);
-        System = System with { Services = [.. System.Services, service] };
-        AddReplicas(service);
-        return Of(service.Name);
+        SystemValidation.CheckAdded(System, services);
+        System = System with { Services = [.. System.Services, .. services] };
+        int first = _all.Count;
+        services.ToList().ForEach(AddReplicas);
+        return _all[first..];
     }
 
     /// <summary>
@@ -191,12 +193,14 @@ internal sealed class SystemMachines
     /// <summary>Starts the program of a machine a second time, on a new machine with the same disk. The copy is never restarted.</summary>
     public Machine StartCopy(Machine original)
     {
-        Replica first = ReplicaOf(original);
         string name = $"{original.Name}-copy{_replicas.Count - All.Count + 1}";
-        Replica copy = AddMachine(first.Service, name, first);
-        Boot(copy, first.Program);
+        Replica copy = AddCopy(original, _world.AddMachine(name, Options with { SharesDiskOf = original }));
+        Boot(copy, ReplicaOf(original).Program);
         return copy.Machine;
     }
+
+    /// <summary>Supervises a machine that runs a second process on the disk of another.</summary>
+    public Replica AddCopy(Machine original, Machine copy) => AddReplica(ServiceOf(original), copy, ReplicaOf(original));
 
     /// <summary>Returns when the service on a machine is healthy or has ended. Fails the run if that takes too long.</summary>
     /// <param name="machine">A machine of the system.</param>
@@ -231,56 +235,25 @@ internal sealed class SystemMachines
     public void OnExit(Replica replica, HostedExit exit, bool isTolerated)
     {
         replica.Exit = exit;
-        if (replica.ShouldRun && !replica.Machine.Process!.StopRequest.IsCancellationRequested)
+        if (replica.ShouldRun && !(replica.Machine.Process ?? replica.Process!.Incarnation).StopRequest.IsCancellationRequested)
         {
             replica.HasCompleted |= exit.Code == 0 && !isTolerated;
             replica.ShouldRun = isTolerated || SystemPlan.Restarts(System, replica.Service, exit.Code);
             if (replica.ShouldRun && Phase != RunPhase.Stop)
             {
                 TimeSpan delay = replica.NextRestartDelay();
-                _restarts.Run(replica.Machine.Name, token => RestartAsync(replica, exit, delay, token));
+                _restarts?.Run(replica.Machine.Name, token => RestartAsync(replica, exit, delay, token));
+                _ = _restarts is null ? new Alarm(_world, delay, () => Restart(replica, exit)) : null;
             }
         }
 
         Notify();
     }
 
-    // A job inherits a health check from the Dockerfile that it shares with a server.
-    private bool MayBeJob(HostedService service) =>
-        System.Services.Count(other => other.Health == service.Health && other.Program.Path == service.Program.Path) > 1
-        && !System.Services.SelectMany(static other => other.DependsOn)
-            .Any(dependency => dependency.Service == service.Name && dependency.Condition == ServiceCondition.Healthy);
-
-    private void AddReplicas(HostedService service) =>
-        _all.AddRange(SystemPlan.MachinesOf(service).Select(name => AddMachine(service, name, original: null).Machine));
-
-    private Replica AddMachine(HostedService service, string name, Replica? original)
+    /// <summary>Prepares the disk for a start of a program, and returns its command.</summary>
+    public HostedCommand PrepareStart(Replica replica, HostedProgram program)
     {
-        Machine machine = _world.AddMachine(name, Options with { SharesDiskOf = original?.Machine });
-        machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = System.PowerLoss ?? default };
-        _replicas.Add(new Replica(service, machine)
-        {
-            IsCopy = original is not null,
-            Volumes = original?.Volumes ?? new MachineVolumes(service, machine.Disk),
-            Server = RunningServer.Of(System, service, machine),
-        });
-        return _replicas[^1];
-    }
-
-    private async Task RestartAsync(Replica replica, HostedExit exit, TimeSpan delay, CancellationToken cancellationToken)
-    {
-        await _clock.DelayAsync(delay, cancellationToken);
-
-        // A fault or a script may have started it in the meantime.
-        if (ReferenceEquals(replica.Exit, exit))
-        {
-            _world.Count("restarts");
-            Recover(replica.Machine);
-        }
-    }
-
-    private Incarnation Boot(Replica replica, HostedProgram program)
-    {
+        using var real = new RealScope();
         HostedService service = replica.Service;
         var mounts = new FolderMounts(ProgramMounts.Of(service, Path.GetFullPath(program.Path)));
         replica.Volumes.Mount(program, mounts);
@@ -294,13 +267,47 @@ internal sealed class SystemMachines
         }
 
         command = replica.Server?.WithRepair(command) ?? command;
-        if (service.WorkingFolder is { } folder)
-        {
-            command = command with { ImageFolder = service.ImageFolder, WorkingFolder = folder };
-        }
-
-        return _boot(replica.Machine, command);
+        return service.WorkingFolder is { } folder ? command with { ImageFolder = service.ImageFolder, WorkingFolder = folder } : command;
     }
+
+    // A job inherits a health check from the Dockerfile that it shares with a server.
+    private bool MayBeJob(HostedService service) =>
+        System.Services.Count(other => other.Health == service.Health && other.Program.Path == service.Program.Path) > 1
+        && !System.Services.SelectMany(static other => other.DependsOn)
+            .Any(dependency => dependency.Service == service.Name && dependency.Condition == ServiceCondition.Healthy);
+
+    private void AddReplicas(HostedService service) => _all.AddRange(
+        SystemPlan.MachinesOf(service).Select(name => AddReplica(service, _world.AddMachine(name, Options), original: null).Machine));
+
+    private Replica AddReplica(HostedService service, Machine machine, Replica? original)
+    {
+        machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = System.PowerLoss ?? default };
+        _replicas.Add(new Replica(service, machine)
+        {
+            IsCopy = original is not null,
+            Volumes = original?.Volumes ?? new MachineVolumes(service, machine.Disk),
+            Server = RunningServer.Of(System, service, machine),
+        });
+        return _replicas[^1];
+    }
+
+    private async Task RestartAsync(Replica replica, HostedExit exit, TimeSpan delay, CancellationToken cancellationToken)
+    {
+        await _clock.DelayAsync(delay, cancellationToken);
+        Restart(replica, exit);
+    }
+
+    private void Restart(Replica replica, HostedExit exit)
+    {
+        // A fault or a script may have started it in the meantime.
+        if (ReferenceEquals(replica.Exit, exit))
+        {
+            _world.Count("restarts");
+            Recover(replica.Machine);
+        }
+    }
+
+    private Incarnation Boot(Replica replica, HostedProgram program) => _boot(replica.Machine, PrepareStart(replica, program));
 
     private void Notify()
     {

@@ -40,7 +40,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         (_plan, _system, _world, _clock, _output) = (plan, plan.System, world, harness.Clock, output);
         _restarts = new TaskScope(harness.Tasks, "restart");
         Machines = new SystemMachines(_system with { PowerLoss = _system.PowerLoss ?? plan.PowerLoss }, world, _clock, _restarts, boot);
-        _exits = new ExitRules(_system, Machines, verdicts);
+        _exits = new ExitRules(Machines, verdicts);
         _faults = new SystemFaultPlayer(plan, world, _clock, Machines, calls) { IsSuspended = verdicts.IsWorkloadStalled };
         Names = new ServiceNames(Machines);
     }

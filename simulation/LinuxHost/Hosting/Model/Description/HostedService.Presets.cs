@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
@@ -25,12 +26,14 @@ public sealed partial record HostedService
             variables.TryAdd(PostgreSqlSettings.Authentication, "trust");
         }
 
-        HostedService service = OfImage(name, "postgres", version, arguments);
-        string target = Path.Join(PostgreSqlPreset.ScriptFolder, File.Exists(initScripts) ? Path.GetFileName(initScripts) : null);
+        HostedService service = OfPreset(name, "postgres", version, arguments);
+        string? source = initScripts is null ? null : OutsideRun.FullPathOf(initScripts);
+        bool isFile = source is not null && OutsideRun.Call(() => File.Exists(source));
+        string target = Path.Join(PostgreSqlPreset.ScriptFolder, isFile ? Path.GetFileName(source) : null);
         return service with
         {
             Program = service.Program with { Environment = variables },
-            Volumes = initScripts is null ? [] : [new ServiceVolume(target, Path.GetFullPath(initScripts))],
+            Volumes = source is null ? [] : [new ServiceVolume(target, source)],
         };
     }
 
@@ -40,7 +43,7 @@ public sealed partial record HostedService
     /// <param name="version">The preferred major version; null for the newest that is installed.</param>
     /// <exception cref="FormatException">The server is not installed. The message says how to install it.</exception>
     public static HostedService Redis(string name, IReadOnlyList<string>? arguments = null, int? version = null) =>
-        OfImage(name, "redis", version, arguments);
+        OfPreset(name, "redis", version, arguments);
 
     /// <summary>Creates a service that runs the installed NATS server as the image <c>nats</c> would, on port 4222.</summary>
     /// <param name="name">The host name.</param>
@@ -48,13 +51,31 @@ public sealed partial record HostedService
     /// <param name="version">The preferred major version; null for the newest that is installed.</param>
     /// <exception cref="FormatException">The server is not installed. The message says how to install it.</exception>
     public static HostedService Nats(string name, IReadOnlyList<string>? arguments = null, int? version = null) =>
-        OfImage(name, "nats", version, arguments);
+        OfPreset(name, "nats", version, arguments);
 
-    private static HostedService OfImage(string name, string repository, int? version, IReadOnlyList<string>? arguments)
+    /// <summary>
+    /// Creates a service that runs a container image, such as <c>rabbitmq:4</c>. As for a Compose file, that is an archive in a folder of
+    /// <c>SIMGRAPH_IMAGES</c>, an installed server that stands in for it, or what Docker, podman or skopeo obtains.
+    /// </summary>
+    /// <param name="name">The host name.</param>
+    /// <param name="image">The name of the image.</param>
+    /// <param name="environment">Variables, in addition to those of the image.</param>
+    /// <param name="command">Null for the command of the image.</param>
+    /// <exception cref="FormatException">The image is not available. The message says how to supply it.</exception>
+    public static HostedService FromImage(
+        string name, string image, IReadOnlyDictionary<string, string>? environment = null, IReadOnlyList<string>? command = null)
     {
-        HostingPlatform.Current.Require();
+        ArgumentException.ThrowIfNullOrWhiteSpace(image);
+        Dictionary<string, string> variables = new(environment ?? new Dictionary<string, string>());
+        string[]? words = command?.ToArray();
+        return OutsideRun.Once((name, image, variables, words), () => SystemReader.ReadImage(name, image, variables, words))
+            with { Restart = RestartPolicy.OnFailure };
+    }
+
+    private static HostedService OfPreset(string name, string repository, int? version, IReadOnlyList<string>? arguments)
+    {
         string image = version is null ? repository : $"{repository}:{version}";
-        InstalledServer server = InstalledServer.Require(name, image);
+        InstalledServer server = OutsideRun.Once((name, image), () => InstalledServer.Require(name, image));
         return new HostedService(name, new HostedProgram(server.Path, [.. arguments ?? []]))
         {
             Image = image,

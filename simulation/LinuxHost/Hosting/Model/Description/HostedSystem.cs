@@ -95,6 +95,9 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
     /// <summary>What could not be read from the <see cref="Files"/>. Each run has these gaps, but a recording omits them.</summary>
     internal IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
 
+    /// <summary>Whether a scenario of the library drives the services, so that they need no workload.</summary>
+    internal bool IsOfScenario { get; init; }
+
     [JsonInclude]
     internal SystemRules Rules { get; init; } = new();
 

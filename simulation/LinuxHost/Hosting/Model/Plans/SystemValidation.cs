@@ -24,7 +24,11 @@ internal static class SystemValidation
         }
 
         CheckMachines(system);
-        CheckRole(system, system.Workload, nameof(system.Workload), "workload");
+        if (!system.IsOfScenario)
+        {
+            CheckRole(system, system.Workload, nameof(system.Workload), "workload");
+        }
+
         if (system.Check is { } check)
         {
             CheckRole(system, check, nameof(system.Check), "check");
@@ -50,12 +54,12 @@ internal static class SystemValidation
         _ = SystemPlan.InStartOrder(system);
     }
 
-    /// <summary>Checks a service that joins a running system.</summary>
-    /// <exception cref="InvalidSystemException">The service has a problem, or does not fit into the system.</exception>
-    public static void CheckAdded(HostedSystem system, HostedService service)
+    /// <summary>Checks services that join a running system.</summary>
+    /// <exception cref="InvalidSystemException">A service has a problem, or does not fit into the system.</exception>
+    public static void CheckAdded(HostedSystem system, params IReadOnlyList<HostedService> services)
     {
-        CheckService(service);
-        CheckMachines(system with { Services = [.. system.Services, service] });
+        services.ToList().ForEach(CheckService);
+        CheckMachines(system with { Services = [.. system.Services, .. services] });
     }
 
     private static void CheckService(HostedService service)

@@ -28,6 +28,7 @@ internal sealed class SystemReader
     private readonly ServiceSelection _selection;
     private readonly ProgramReader _programs;
     private readonly HostedService? _tests;
+    private bool _isOfScenario;
 
     private SystemReader(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppModel>? appHosts,
@@ -78,6 +79,30 @@ internal sealed class SystemReader
         ApplicationServices? application = null, IReadOnlyList<string>? variableFiles = null) =>
         new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts, images, application, variableFiles).Read();
 
+    /// <summary>Reads files for a scenario of the library. They need no workload.</summary>
+    /// <exception cref="UsageException">The message has the file and the line.</exception>
+    public static HostedSystem ReadForScenario(IReadOnlyList<string> paths, Func<string, string?> variables) =>
+        new SystemReader(paths, variables, null, null, null, null, null) { _isOfScenario = true }.Read();
+
+    /// <summary>Reads a service that has only the keys <c>image</c>, <c>environment</c> and <c>command</c>.</summary>
+    /// <exception cref="UsageException">The image is not available.</exception>
+    public static HostedService ReadImage(
+        string name, string image, IReadOnlyDictionary<string, string> environment, IReadOnlyList<string>? command)
+    {
+        var node = new ComposeNode(new SourceLine(nameof(HostedService.FromImage), "/", Number: 0), name);
+        ComposeNode service = node.WithEntries(
+            node.Entry("image", image),
+            node.Entry("environment").WithEntries(environment.Select(one => node.Entry(one.Key, one.Value))),
+            command is null ? node.Entry("command") : node.Entry("command").WithItems(command.Select(word => node.Entry("command", word))));
+        (var input, ComposeNode project) = (new ComposeInput(), node.WithEntries(node.Entry("services").WithEntries(service)));
+        var images = new ImageFinder(Environment.GetEnvironmentVariable, Console.Error.WriteLine, CancellationToken.None);
+        ServiceProgram program =
+            new ProgramReader(input, new(input, Environment.GetEnvironmentVariable), [service], new(images, input)).Read(service);
+        input.Notes.ToList().ForEach(Console.Error.WriteLine);
+        return program.Program is null ? throw new UsageException($"{program.Refusal}{(program.LacksImage ? $"\n{ImageAdvice}" : null)}")
+            : new ServiceReader(input, project, new ServiceSelection(project, [], [], static _ => false)).Read(service, program);
+    }
+
     private static MachineFaultKind KindOf(ComposeNode kind)
     {
         kind.AsOneOf(ScriptReader.FaultNames);
@@ -96,6 +121,7 @@ internal sealed class SystemReader
     private HostedSystem Read()
     {
         string? workload = _tests?.Name ?? (_settings["workload"] is { } name ? Use(name) : null);
+        workload ??= _isOfScenario ? string.Empty : null;
         string? check = _tests is null && _settings["check"] is { } checker ? Use(checker) : null;
         string[] unreliable = [.. _settings["unreliable"]?.AsList().Select(item => _selection.Find(item.AsText(), item).Key) ?? []];
         foreach (ComposeNode entry in ((string[])["replace", "upgrade"]).SelectMany(key => _settings[key]?.AsMapping() ?? []))
@@ -114,7 +140,7 @@ internal sealed class SystemReader
         var system = new HostedSystem(services, workload ?? throw _settings.Error(
             $"there is no workload, which is the service whose end ends a run.\n{Advice([], hasWorkload: false)}"));
         system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = [.. SideCarNote(), .. _input.Notes] };
-        system = system with { Gaps = _input.Gaps, VariableFiles = _variableFiles };
+        system = system with { Gaps = _input.Gaps, VariableFiles = _variableFiles, IsOfScenario = _isOfScenario };
         system = _tests is null ? system : WithTests(system, _tests);
         SystemProblems.Check(system, _project, steps.Places);
         return system;

@@ -12,7 +12,9 @@ namespace SimGraph.Hosting.Guest.Runtime.Processes;
 internal sealed class NativeMachines(HostedPlan plan)
 {
     private readonly List<NativeProgram> _programs = [];
-    private bool? _hasManagedPrograms;
+
+    /// <summary>Whether the run has .NET programs; null to ask the plan.</summary>
+    public bool? HasManagedPrograms { get; set; }
 
     public NativeActivity Activity { get; } = new();
 
@@ -37,9 +39,9 @@ internal sealed class NativeMachines(HostedPlan plan)
             Mounts = command.Mounts,
         };
         _programs.RemoveAll(static program => !program.IsAlive);
-        _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Read)
+        HasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Read)
             .All(static other => ProgramKind.IsNative(other.Program));
-        _programs.Add(new(machine, platform, kernel, native, output) { Activity = Activity, SharesScheduler = _hasManagedPrograms.Value });
+        _programs.Add(new(machine, platform, kernel, native, output) { Activity = Activity, SharesScheduler = HasManagedPrograms.Value });
         return _programs[^1];
     }
 

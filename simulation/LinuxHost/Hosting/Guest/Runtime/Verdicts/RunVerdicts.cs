@@ -1,4 +1,3 @@
-using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Channel;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
@@ -14,23 +13,16 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 
 /// <summary>Judges the steps and the exits of the programs in one run, and explains a run that does not end.</summary>
-internal sealed class RunVerdicts
+internal sealed class RunVerdicts : ExitVerdicts
 {
-    private const int ToleratedKindsMax = 100;
-
     private readonly World _world;
     private readonly HostedPlan _plan;
     private readonly IReadOnlyList<HostedProcess> _processes;
     private readonly NativeMachines _natives;
     private readonly ThreadControl _threads;
-
-    // The machines whose programs are expected to end: the workload and the check.
-    private readonly string[] _workload;
-    private readonly FaultLog _faults;
     private readonly RunCauses _causes;
     private readonly HangWatch _hangs;
     private readonly RunWatchdog.Run _limits;
-    private readonly HashSet<string> _tolerated = new(StringComparer.Ordinal);
 
     /// <param name="world">The world, before it runs.</param>
     /// <param name="request">The run.</param>
@@ -42,11 +34,11 @@ internal sealed class RunVerdicts
     public RunVerdicts(
         World world, HostedRequest request, IReadOnlyList<HostedProcess> processes, NativeMachines natives, ThreadControl threads,
         ParentChannel parent, RunCauses causes)
+        : base(world, request.Plan, causes)
     {
         (_world, _plan, _processes, _natives, _threads) = (world, request.Plan, processes, natives, threads);
-        _workload = [.. _plan.System.Services.Where(service => SystemPlan.IsTest(_plan.System, service)).SelectMany(SystemPlan.MachinesOf)];
-        world.Trace.Observer = _faults = new FaultLog(world, _causes = causes, CheckProgress);
-        _hangs = new HangWatch(world, processes, natives, _workload);
+        (world.Trace.Observer, _causes) = (Faults, causes);
+        _hangs = new HangWatch(world, processes, natives, Workload);
         _limits = RunWatchdog.Watch(
             world, threads, natives.Activity, parent,
             request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : _plan.RunTimeout,
@@ -54,9 +46,6 @@ internal sealed class RunVerdicts
         threads.Stepped = OnStep;
         natives.Activity.Stepped = CheckProgress;
     }
-
-    /// <summary>Whether there has been a fault that can make an operation fail.</summary>
-    public bool HasFaults => _faults.HasFaults;
 
     /// <summary>
     /// Whether machine faults should pause, because the workload has been waiting without a timeout. A hang is then judged in a healthy
@@ -66,32 +55,6 @@ internal sealed class RunVerdicts
     {
         CheckProgress();
         return _hangs.IsStalled;
-    }
-
-    /// <param name="process">A process that has exited by itself.</param>
-    /// <param name="exit">How it has exited.</param>
-    public void OnExit(MachineProgram process, HostedExit exit)
-    {
-        string name = process.Machine.Name;
-        bool wasToldToStop = process.Machine.Process!.StopRequest.IsCancellationRequested;
-        int stoppedCode = process is NativeProgram native ? 128 + native.Command.StopSignal : TerminationSignal.ExitCode;
-        if (exit.Failure is { } failure && !(wasToldToStop && IsCancellation(failure)) && IsOn(HostedChecks.Unhandled))
-        {
-            string text = StackText.Of(failure);
-            string check = $"{HostedChecks.Unhandled}.{failure.GetType().Name}";
-            _world.Fail(Violation.OfProgram(ViolationClass.Unhandled, check, name, $"failed: {text}")
-                .WithException(failure.GetType().ToString(), text));
-        }
-        else if (exit is { Failure: null, Code: not 0 } && !(wasToldToStop && exit.Code == stoppedCode)
-            && IsOn(HostedChecks.ExitCode))
-        {
-            string statement = string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}");
-            _world.Fail(Violation.OfProgram(ViolationClass.Safety, HostedChecks.ExitCode, name, statement) with { ExitCode = exit.Code });
-        }
-        else if (!wasToldToStop && !_workload.Contains(name) && IsServiceCheckOn(HostedChecks.ServerExit) && process.IsServer)
-        {
-            _world.Fail(ServerExit(process, exit.Code));
-        }
     }
 
     public void CheckLeaks(HostedProcess process, HostedExit exit)
@@ -113,19 +76,6 @@ internal sealed class RunVerdicts
         }
     }
 
-    /// <summary>Counts an exception or an exit that is not a violation.</summary>
-    public void Tolerate(string kind) => Count(HostedChecks.ToleratedPrefix, kind);
-
-    /// <summary>Returns the fault that explains an exception of a process, or null.</summary>
-    public FaultMark? CauseOf(HostedProcess process, Exception exception)
-    {
-        // A second process on the same disk takes locks and changes files, although no call fails because of a fault.
-        bool isDiskShared = _world.Machines.Any(other => other != process.Machine && other.IsOn && other.Disk == process.Machine.Disk);
-        return process.Exceptions.Of(exception) ?? (isDiskShared && !ProgrammingErrors.AreIn(exception)
-            && exception.GetBaseException() is IOException
-            ? _causes.FindLast(fault => fault.Kind == "start-twice" && fault.Machine.Disk == process.Machine.Disk) : null);
-    }
-
     /// <summary>Adds the faults that have reached the failing program, and what the programs wait for if they did not end.</summary>
     public RunResult Explain(RunResult result)
     {
@@ -145,7 +95,7 @@ internal sealed class RunVerdicts
         Violation violation = result.Violation.Without(SectionKind.Tasks);
         HostedProcess? deadlocked = _processes.FirstOrDefault(static process => process.Races.Deadlocked is not []);
         IEnumerable<ViolationSection> waits = _processes.Where(static process => process.IsAlive)
-            .Concat<MachineProgram>(_natives.Running).OrderBy(program => !_workload.Contains(program.Machine.Name))
+            .Concat<MachineProgram>(_natives.Running).OrderBy(program => !Workload.Contains(program.Machine.Name))
             .Where(program => deadlocked is null || program == deadlocked)
             .SelectMany(WaitsOf, static (program, wait) => new ViolationSection(SectionKind.Wait, wait, program.Machine.Name));
         IEnumerable<ViolationSection> stops = _processes.Where(static process => process.IsAlive)
@@ -160,40 +110,12 @@ internal sealed class RunVerdicts
         };
     }
 
-    private static bool IsCancellation(Exception exception) =>
-        exception is OperationCanceledException || (exception is AggregateException several && several.InnerExceptions.All(IsCancellation));
+    protected override string HowToIgnore(string check) => $"`--ignore {check}` allows that";
 
-    private static string HowToIgnore(string check) => $"`--ignore {check}` allows that";
-
-    private static Violation ServerExit(MachineProgram server, int code)
-    {
-        string name = server.Machine.Name;
-        string statement = string.Create(
-            CultureInfo.InvariantCulture, $"the server on {name} ended with exit code {code} without being told to stop");
-        Violation violation = new Violation(ViolationClass.Safety, HostedChecks.ServerExit, statement) { Machine = name, ExitCode = code }
-            .With(SectionKind.Hint, HowToIgnore(HostedChecks.ServerExit));
-        if (server is not HostedProcess { Activity.HostFailure: { } escaped })
-        {
-            return violation;
-        }
-
-        string text = StackText.Of(escaped.Exception);
-        return violation.With(SectionKind.Note, $"Before that, {escaped.Source} threw {text}")
-            .WithException(escaped.Exception.GetType().ToString(), text);
-    }
+    protected override void OnFault() => CheckProgress();
 
     private IEnumerable<string> WaitsOf(MachineProgram program) => program is HostedProcess process
-        ? new WaitReport(process, _threads, _faults).Waits() : NativeWaitReport.Waits((NativeProgram)program);
-
-    private void Count(string prefix, string kind)
-    {
-        bool isListed = _tolerated.Contains(kind) || (_tolerated.Count < ToleratedKindsMax && _tolerated.Add(kind));
-        _world.Count(prefix + (isListed ? kind : "others"));
-    }
-
-    private bool IsOn(string check) => !_plan.IgnoredChecks.Contains(check);
-
-    private bool IsServiceCheckOn(string check) => _plan.ChecksServices && IsOn(check);
+        ? new WaitReport(process, _threads, Faults).Waits() : NativeWaitReport.Waits((NativeProgram)program);
 
     private void OnStep(HostedProcess process)
     {

@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 
-namespace SimGraph.Hosting.Guest.Runtime.Threads;
+namespace SimGraph.Hosting.Native.Tracing;
 
 /// <summary>
-/// Pins the main thread, and any threads started while the pin is held, to the current processor. Only one of them runs at a time, and
+/// Pins a thread, and the threads and processes that it starts meanwhile, to its current processor. Only one of them runs at a time, and
 /// switching to a thread on another processor costs much more. If the kernel refuses, the run is merely slower.
 /// </summary>
 internal sealed partial class ProcessorPin : IDisposable

@@ -1,0 +1,85 @@
+using SimGraph.Hosting;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Servers;
+
+/// <summary>A scenario reads a Compose file with one line.</summary>
+[Collection(ServerRuns.Collection)]
+public sealed class ComposeTests
+{
+    private const string Wallet = "simulation/samples/Wallet";
+
+    [Fact]
+    public void Services_start_in_their_order_with_their_names_variables_and_volumes()
+    {
+        using var folder = new TemporaryFolder();
+        string file = Path.Join(folder.Path, "compose.yaml"), diary = RepositoryFiles.Find("tests", "Programs", "Diary", "Diary");
+        File.WriteAllText(Path.Join(folder.Path, "entries.txt"), "mounted;");
+        File.WriteAllText(file, $$"""
+            services:
+              cache: { image: redis, command: --requirepass word }
+              job: { build: {{diary}}, command: [job, thread] }
+              web:
+                build: {{diary}}
+                scale: 2
+                hostname: diary
+                environment: { Owner: "${OWNER}" }
+                volumes: [./entries.txt:/app/entries.txt]
+                depends_on: { job: { condition: service_completed_successfully } }
+            """);
+
+        RunResult result = ServerRuns.Passing(async (world, _) =>
+        {
+            ServiceMachines system = await world.AddComposeAsync([file], new Dictionary<string, string> { ["OWNER"] = "shop" });
+
+            using var http = new HttpClient();
+            using HttpResponseMessage added = await http.PostAsync($"http://{system["web-2"].ConnectionString}/entries/new", null);
+            Assert.Equal("mounted;new;", await added.Content.ReadAsStringAsync());
+            Assert.Contains(" shop ", await http.GetStringAsync("http://diary:8080/about"), StringComparison.Ordinal);
+            Assert.Equal(["cache", "web-1", "web-2"], system.Select(static machine => machine.Name));
+            Assert.Equal("cache:6379,password=word", system["cache"].ConnectionString);
+            Assert.Equal("PONG", await system["cache"].QueryAsync("ping"));
+            Assert.InRange(world.Now, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(3));
+        });
+
+        Assert.Contains("Diary.dll", result.Builds.Select(static build => build.Key));
+    }
+
+    [Fact]
+    public void A_missing_file_fails_the_run() =>
+        Assert.Equal("harness.cannot-run", ServerRuns.Of(static (world, _) => world.AddComposeAsync("missing.yaml")).Violation?.Name);
+
+    [Theory]
+    [Nightly("databases")]
+    [InlineData("lost-update", "balance-matches-payments")]
+    [InlineData("write-skew", "wallet-is-covered")]
+    [InlineData("stale-cache", "balance-is-current")]
+    [InlineData("commit-retry", "payment-booked-once")]
+    public void The_bugs_of_Wallet_are_found(string bug, string check) => Assert.Equal(
+        check,
+        Enumerable.Range(1, 100)
+            .Select(seed => ServerRuns.Of((world, harness) => PayAsync(world, harness, $"{Wallet}/bugs/{bug}.yaml"), (ulong)seed).Violation)
+            .FirstOrDefault(static violation => violation is not null)?.Name);
+
+    [Fact]
+    [Nightly("databases")]
+    public void Wallet_survives_faults()
+    {
+        ServerRuns.Require();
+        SimulationTest.Run(static (world, harness) => PayAsync(world, harness), options: new() { Seeds = 20 });
+    }
+
+    private static async Task PayAsync(World world, IPlatform harness, params string[] overrides)
+    {
+        ServiceMachines wallet = await world.AddComposeAsync([$"{Wallet}/compose.yaml", .. overrides]);
+        Task paying = wallet["holders"].RunAsync();
+        await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(1), wallet);
+        await paying;
+        await wallet["audit"].RunAsync();
+    }
+}
