@@ -15,7 +15,9 @@ public static class Check
 
     private static Func<string, bool>? Draw { get; set; } = AppContext.GetData("SimGraph.Checks.Draw") as Func<string, bool>;
 
-    internal static bool IsSimulated => Report is not null;
+    private static Func<bool>? IsInRun { get; set; }
+
+    internal static bool IsSimulated => Report is not null && IsInRun?.Invoke() is not false;
 
     /// <summary>States an invariant. In the simulator, a false condition ends the run with a violation; the call never returns.</summary>
     /// <param name="condition">What must hold.</param>

@@ -32,6 +32,7 @@ internal static class ServiceChecks
             check?.GetProperty(nameof(Report), RuntimeMembers.Any)
                 ?.SetValue(null, new Action<string, bool, string, string?, string?, int>(Report));
             check?.GetProperty("Draw", RuntimeMembers.Any)?.SetValue(null, (string name) => RunningMachine?.Probes.Buggify(name) is true);
+            check?.GetProperty("IsInRun", RuntimeMembers.Any)?.SetValue(null, () => RunningMachine is not null);
             return check;
         });
 
