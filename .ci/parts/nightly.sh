@@ -57,7 +57,7 @@ nightly_interception() {
 
 nightly_guides() {
     prepare
-    step "tutorial" with_shared_compiler .ci/checks/tutorial docs/guide/tutorial.md
+    step "tutorials" with_shared_compiler .ci/checks/tutorial docs/guide/tutorial.md docs/guide/library.md
     step "action" with_shared_compiler .ci/checks/action
     step "report in the viewer" with_shared_compiler .ci/checks/viewer report
 }

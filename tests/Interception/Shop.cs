@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace SimGraph.Tests.Interception;
 
-/// <summary>The service of the guide. It knows nothing of the simulator.</summary>
+/// <summary>A web service that knows nothing of the simulator.</summary>
 internal static class Shop
 {
     public static WebApplication Build(WebApplicationBuilder builder, List<string> orders, ShopBug bug = ShopBug.None)

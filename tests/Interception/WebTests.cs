@@ -34,7 +34,7 @@ public sealed class WebTests
     {
         var failure = Assert.Throws<SimulationFailedException>(() => StopTest.Run(
             platform => Shop.Build(BuilderOn(platform), [], ShopBug.ForgetsMail),
-            new() { Client = static (_, token) => GuideTests.OrderAsync("key", token) }));
+            new() { Client = static (_, token) => SoundShopTests.OrderAsync("key", token) }));
 
         Assert.Equal("stop.outlived", failure.Violation?.Name);
         Assert.Matches(@"Shop.SendMailAsync, which waits at Shop.cs:\d+ \(started by POST /orders/key\)", failure.Message);
@@ -188,7 +188,7 @@ public sealed class WebTests
         List<string> orders = [];
         Machine server = world.AddMachine("server", new MachineOptions());
         server.Boot((platform, stop) => Shop.Build(BuilderOn(platform), orders, bug).RunAsync(stop));
-        world.AddMachine("client", new MachineOptions()).Boot(static (_, stop) => GuideTests.KeepOrderingAsync(stop));
+        world.AddMachine("client", new MachineOptions()).Boot(static (_, stop) => SoundShopTests.KeepOrderingAsync(stop));
         await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), server);
         Assert.Distinct(orders);
     }

@@ -9,14 +9,13 @@ using SimGraph.Soak.Commands.Tests;
 namespace SimGraph.Soak.Commands.Help;
 
 /// <summary>The text of <c>simgraph --help</c>, which fits on a terminal of 24 lines and 80 columns.</summary>
-/// <remarks>Its checks are the rows of the README's table.</remarks>
 internal static class Overview
 {
     private static readonly (string Name, string Summary)[] PortableChecks =
     [
         (RunCommand.Name, "Does my system survive crashes, partitions and disk faults?"),
-        ("StopTest", "Does a task outlive Stop?"),
-        ("CoyoteTest", "Can threads race or deadlock?"),
+        ("StopTest", "Does a task outlive Stop? (a class for unit tests)"),
+        ("CoyoteTest", "Can threads race or deadlock? (a class for unit tests)"),
         (StatesCommand.Name, "Is my protocol safe in every state?"),
     ];
 
@@ -47,9 +46,9 @@ internal static class Overview
             To see a planted bug found and explained:   {tool} {DemoCommand.Name}
             Usage: {tool} COMMAND [options]   {tool} COMMAND --help   {tool} --version
 
-            Checks on any OS (StopTest and CoyoteTest are classes for your unit tests):
+            Tests that you write, on any OS (with servers, on Linux):
             {Lines(PortableChecks)}
-            Checks on Linux, of unmodified code:
+            Tests and services that you have, on Linux:
             {Lines(LinuxChecks)}
             Seeds and failures:
             {Lines(FailureCommands)}

@@ -7,9 +7,9 @@ using Xunit;
 
 namespace SimGraph.Tests.Interception;
 
-/// <summary>The two tests of docs/guide/library.md.</summary>
+/// <summary>A web service without bugs passes a stop property, and a scenario under random faults.</summary>
 [Nightly("interception")]
-public sealed class GuideTests
+public sealed class SoundShopTests
 {
     [Fact]
     public void No_task_outlives_Stop() => StopTest.Run(_ => CreateShop([]), new()
