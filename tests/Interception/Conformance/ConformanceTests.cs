@@ -18,6 +18,7 @@ public sealed class ConformanceTests : IDisposable
         ["files"] = LocalPrograms.FilesAsync,
         ["handles"] = static notes => Task.Run(() => LocalPrograms.Handles(notes)),
         ["folders"] = static notes => Task.Run(() => LocalPrograms.Folders(notes)),
+        ["times"] = static notes => Task.Run(() => LocalPrograms.Times(notes)),
         ["waits"] = static notes => Task.Run(() => LocalPrograms.Waits(notes)),
     };
 

@@ -85,6 +85,14 @@ internal static class LocalPrograms
         notes.Try(() => Directory.Delete(top));
     }
 
+    public static void Times(Transcript notes)
+    {
+        string folder = Directory.CreateDirectory(notes.PathOf("folder")).FullName;
+        Directory.SetLastWriteTimeUtc(folder, DateTime.UnixEpoch);
+        File.SetLastAccessTimeUtc($"{Directory.CreateSymbolicLink(notes.PathOf("link"), folder).FullName}/", DateTime.UnixEpoch);
+        notes.Note((Directory.GetLastWriteTimeUtc(folder) == DateTime.UnixEpoch, Directory.GetLastAccessTimeUtc(folder)));
+    }
+
     public static void Waits(Transcript notes)
     {
         using AutoResetEvent signal = new(initialState: true), never = new(initialState: false);

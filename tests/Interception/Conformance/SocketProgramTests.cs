@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Xunit;
 
 namespace SimGraph.Tests.Interception.Conformance;
@@ -19,6 +21,22 @@ public sealed class SocketProgramTests : IDisposable
 
     [Fact]
     public Task Kestrel_serves_a_Unix_socket() => CompareAsync(NetworkPrograms.HttpOverUnixSocketAsync);
+
+    [Fact]
+    public Task A_connect_that_was_reset_frees_its_port() => CompareAsync(static notes => Task.Run(() =>
+    {
+        var anyPort = new IPEndPoint(IPAddress.Loopback, 0);
+        using var listener = new TcpListener(anyPort);
+        using var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { Blocking = false };
+        listener.Start();
+        EndPoint address = listener.LocalEndpoint;
+        notes.Try(() => client.Connect(address));
+        listener.Server.Poll(-1, SelectMode.SelectRead);
+        listener.Stop();
+        client.Poll(-1, SelectMode.SelectRead);
+        notes.Try(() => client.Connect(address));
+        notes.Try(() => client.Bind(anyPort));
+    }));
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 

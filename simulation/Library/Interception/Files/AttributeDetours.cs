@@ -82,7 +82,7 @@ internal static class AttributeDetours
     [Replaces(Names, "SetLastWriteTime")]
     [Replaces(Names, "SetCreationTime")]
     private static void SetWriteTime(object file, DateTimeOffset time, bool isFolder) =>
-        SetTime(file, isFolder, node => node.WrittenAt = time.ToUniversalTime());
+        SetTimes(file, isFolder, written: time.ToUniversalTime());
 
     [Replaces(Names, "SetLastWriteTime", IsExact = true)]
     [Replaces(Names, "SetCreationTime", IsExact = true)]
@@ -92,7 +92,7 @@ internal static class AttributeDetours
 
     [Replaces(Names, "SetLastAccessTime")]
     private static void SetAccessTime(object file, DateTimeOffset time, bool isFolder) =>
-        SetTime(file, isFolder, node => node.AccessedAt = time.ToUniversalTime());
+        SetTimes(file, isFolder, accessed: time.ToUniversalTime());
 
     [Replaces(Names, "SetLastAccessTime", IsExact = true)]
     [Replaces(Info, "set_LastAccessTimeCore")]
@@ -127,11 +127,14 @@ internal static class AttributeDetours
     [Replaces(Info, "InvalidateCore")]
     private static void Invalidate(FileSystemInfo info) => InterceptedRun.Current.Part<Memories>().Known.Remove(info);
 
-    private static void SetTime(object file, bool isFolder, Action<DiskNode> change)
+    // .NET always sets both times. For "link/", it reads the other time from the link, and writes it to the target.
+    private static void SetTimes(object file, bool isFolder, DateTimeOffset? written = null, DateTimeOffset? accessed = null)
     {
         Forget(file);
-        Check(FactsOf(file).Error, PathOf(file));
-        Change(file, isFolder, followsLink: false, change);
+        FileFacts facts = FactsOf(file);
+        Check(facts.Error, PathOf(file));
+        (written, accessed) = (written ?? facts.WrittenAt, accessed ?? facts.AccessedAt);
+        Change(file, isFolder, followsLink: false, node => (node.WrittenAt, node.AccessedAt) = (written.Value, accessed.Value));
     }
 
     private static void Change(object file, bool isFolder, bool followsLink, Action<DiskNode> change)

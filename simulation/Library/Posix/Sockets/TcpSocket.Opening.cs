@@ -163,7 +163,7 @@ internal sealed partial class TcpSocket
     private void StartAnew()
     {
         _connection?.CloseSocket();
-        _connection = null;
+        (_connection, LocalPort) = (null, _askedPort);
         IsConnected = _isReset = _hasEnded = _readsCompleted = _writesCompleted = _hasSentEnd = false;
     }
 
