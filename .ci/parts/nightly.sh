@@ -217,6 +217,7 @@ nightly_wine() {
     step "install Wine" .ci/platforms/wine/install "$work/wine"
     step "commands under Wine" offline nice .ci/platforms/wine/check "$work/wine" commands server
     step "tests under Wine" offline nice .ci/platforms/wine/check "$work/wine" tests
+    step "built programs under Wine" offline nice .ci/platforms/wine/check "$work/wine" programs
     step "regression tests under Wine" offline nice .ci/platforms/wine/check "$work/wine" regression
 }
 
