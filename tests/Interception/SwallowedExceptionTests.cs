@@ -98,15 +98,16 @@ public sealed class SwallowedExceptionTests
     }
 
     [Theory]
-    [InlineData("System.Threading.SemaphoreSlim", "unhandled.ObjectDisposedException")]
-    [InlineData("System.Net.Sockets.NetworkStream", null)]
-    public void A_failed_call_explains_only_a_disposed_connection(string disposed, string? expected)
+    [InlineData("System.Threading.SemaphoreSlim", false, "unhandled.ObjectDisposedException")]
+    [InlineData("System.Net.Sockets.NetworkStream", false, null)]
+    [InlineData("Transaction", true, null)]
+    public void A_failed_call_explains_only_what_it_has_disposed(string disposed, bool namesCause, string? expected)
     {
         using var http = new HttpClient();
         async Task HandleAsync(HttpContext context)
         {
-            await Record.ExceptionAsync(() => http.GetAsync("http://store/"));
-            throw new ObjectDisposedException(disposed);
+            Exception? failure = await Record.ExceptionAsync(() => http.GetAsync("http://store/"));
+            throw new ObjectDisposedException(disposed, namesCause ? failure : null);
         }
 
         RunResult result = new World(new WorldOptions()).Run(async (world, _) =>
