@@ -50,6 +50,7 @@ public sealed class BuiltProgramTests
     [InlineData("Diary", "thread", 0, "foreground thread;exit handler;")]
     [InlineData("Diary", "signal", 0, "signal;exit handler;")]
     [InlineData("Diary", "open", 0, "exit handler;")]
+    [InlineData("Diary", "wait", 0, "exit handler;")]
     [InlineData("Diary", "sleep", 143, "")]
     [InlineData("Diary", "fail", 3, "exit handler;")]
     [InlineData("Diary", "throw", null, "")]

@@ -26,6 +26,7 @@ internal sealed class RegisteredWait : IDisposable
         wait._thread = new Thread(() => wait.Watch(handle, (int)time, isOnce, hasExpired => callback(state, hasExpired)))
         {
             Name = "of a registered wait",
+            IsBackground = true,
         };
         wait._thread.Start();
         return registration;

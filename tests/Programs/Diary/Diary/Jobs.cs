@@ -24,6 +24,9 @@ internal static class Jobs
                     Log("foreground thread");
                 }).Start();
                 break;
+            case "wait":
+                ThreadPool.RegisterWaitForSingleObject(new ManualResetEvent(false), static (_, _) => Log("never"), null, -1, true);
+                break;
             case "open":
                 File.Create("open.txt").WriteByte(1);
                 break;
