@@ -22,6 +22,7 @@ internal static class ProbeDescriptions
         ClusterProbes.StartedTwice => "a node is started twice",
         ClusterProbes.Suspended => "a machine is suspended",
         FileDamage.DamagedProbe => "a stored file is damaged",
+        FileDamage.DeletedProbe => "a file of a running node is deleted",
         MajorityProgress.CaughtUpDuringWrites => "a node catches up during constant writes",
         MajorityProgress.CaughtUpWithoutWrites => "a node catches up in an idle cluster",
         "backup.extend.step" => "a backup receives further entries",
