@@ -75,8 +75,7 @@ public class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource, IDes
             return planner.Draw();
         }
 
-        int preset = planner.Draw("preset", ClusterPresets.OneIn) - 1;
-        ClusterPlan plan = ClusterPresets.All.ElementAtOrDefault(preset) is { } replace ? replace(planner.Draw(), planner.Draw)
+        ClusterPlan plan = ClusterPresets.Of(planner.Seed) is { } replace ? replace(planner.Draw(), planner.Draw)
             : planner.Draw("workloads", WorkloadKinds.OptionalOneIn) != 1 ? planner.Draw()
             : WorkloadKinds.AddOptional(planner.Draw(nodesMax: 4, waitsLong: true), planner)
                 with { FaultStepsMax = planner.SharedFaultStepsMax };

@@ -37,6 +37,8 @@ public sealed class ClusterPlanner
 
     internal string Profile { get; }
 
+    internal ulong Seed => _choices.Seed;
+
     internal bool HasFaults => Profile != Profiles.Performance;
 
     /// <summary>The size of the run, as a multiple of the smallest.</summary>

@@ -9,8 +9,7 @@ namespace SimGraph.Properties.Cluster.Presets;
 /// </summary>
 internal static class ClusterPresets
 {
-    /// <summary>Each preset gets one seed in this many.</summary>
-    public const int OneIn = 24;
+    private const ulong OneIn = 3;
 
     /// <summary>Each function returns the preset's plan, given the ordinary plan of the seed and the source of named draws.</summary>
     public static ImmutableArray<Func<ClusterPlan, Func<string, int, int>, ClusterPlan>> All { get; } =
@@ -18,4 +17,8 @@ internal static class ClusterPresets
         Handover.Draw, DivergentLogs.Draw, SlowLinks.Draw, FullDisks.Draw, LostChanges.Draw,
         LostFolders.OfFounder, LostFolders.OlderCopy, LostFolders.DeletedFiles,
     ];
+
+    /// <summary>Every third seed has a preset. They take turns, so that even a search of a few dozen seeds has tried each.</summary>
+    public static Func<ClusterPlan, Func<string, int, int>, ClusterPlan>? Of(ulong seed) =>
+        seed % OneIn == OneIn - 1 ? All[(int)(seed / OneIn % (ulong)All.Length)] : null;
 }

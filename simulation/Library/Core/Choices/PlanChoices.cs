@@ -8,6 +8,9 @@ public sealed class PlanChoices(IChoiceSource choices)
 {
     private readonly Dictionary<string, (ChoiceSite Site, ulong Count)> _drawn = new(StringComparer.Ordinal);
 
+    /// <summary>The seed of the run. With it, consecutive seeds can take cases in turn, where draws might miss one.</summary>
+    internal ulong Seed { get; init; }
+
     /// <summary>Draws a number in [0, <paramref name="bound"/>).</summary>
     public int Draw(string option, int bound) => Draw(option, bound, isOptional: false);
 

@@ -28,7 +28,7 @@ public abstract class PlannedScenario<TPlan> : IPlannedScenario
         ArgumentNullException.ThrowIfNull(request);
         Profiles.Check(request.Profile);
         IChoiceSource choices = request.Choices ?? new SeededChoices(request.Seed);
-        return Run(request with { Choices = choices }, Draw(new PlanChoices(choices), request.Profile));
+        return Run(request with { Choices = choices }, Draw(new PlanChoices(choices) { Seed = request.Seed }, request.Profile));
     }
 
     /// <inheritdoc/>
@@ -36,7 +36,7 @@ public abstract class PlannedScenario<TPlan> : IPlannedScenario
     {
         ArgumentNullException.ThrowIfNull(request);
         Profiles.Check(request.Profile);
-        return Draw(new PlanChoices(request.Choices ?? new SeededChoices(request.Seed)), request.Profile);
+        return Draw(new PlanChoices(request.Choices ?? new SeededChoices(request.Seed)) { Seed = request.Seed }, request.Profile);
     }
 
     /// <inheritdoc/>
