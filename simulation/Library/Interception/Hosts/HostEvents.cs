@@ -12,6 +12,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging.EventLog;
 using Microsoft.Extensions.Options;
 using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
@@ -79,9 +80,15 @@ internal sealed class HostEvents(Incarnation process) : IObserver<DiagnosticList
     {
     }
 
-    // .NET keeps the number of queues and the folder of the keys for the whole real process.
+    // .NET keeps the number of queues and the folder of the keys for the whole real process. On Windows, a host writes its warnings to the
+    // real event log by default.
     private void Prepare(HostBuilderContext context, IServiceCollection services)
     {
+        if (services.FirstOrDefault(static one => one.ImplementationType == typeof(EventLogLoggerProvider)) is { } eventLog)
+        {
+            services.Remove(eventLog);
+        }
+
         services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(new RequestTasks(process)));
         services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<SocketTransportOptions>>(
             new ConfigureOptions<SocketTransportOptions>(static sockets => sockets.IOQueueCount = 0)));

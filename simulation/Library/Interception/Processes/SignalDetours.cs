@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using Microsoft.Extensions.Hosting;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
@@ -16,7 +17,9 @@ internal static class SignalDetours
     {
         var registration = (PosixSignalRegistration)RuntimeHelpers.GetUninitializedObject(typeof(PosixSignalRegistration));
         Signals signals = Process.Part<Signals>();
-        if (signal == PosixSignal.SIGTERM)
+
+        // A host on Windows takes SIGTERM for the shutdown of the computer, and sleeps in its handler. That for Ctrl-C is the one of Linux.
+        if (signal == (OperatingSystem.IsWindows() && handler.Target is IHostLifetime ? PosixSignal.SIGINT : PosixSignal.SIGTERM))
         {
             // A function is stopped by its token, and a built program only by the signal.
             CancellationToken stop = Process.Build is null ? Process.Incarnation.StopRequest.Token : default;
