@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel;
@@ -31,11 +33,21 @@ public sealed partial class World
     {
         Machine machine = owner.Incarnation.Machine;
         if (!machine.ExpectsTaskFailure(exception) && !owner.Incarnation.IsExcused(exception)
-            && !owner.Incarnation.StopPolicy.IsEndOfPackage(exception))
+            && !owner.Incarnation.StopPolicy.IsEndOfPackage(exception) && !IsFailedCallOfPackage(owner.Incarnation, exception))
         {
             FailUnlessAccepted(
                 Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));
         }
+    }
+
+    // A package may finish a call that all its callers have left, as a cache does with a shared fetch. The user cannot await that task. The
+    // outermost frame shows whose task it is.
+    private bool IsFailedCallOfPackage(Incarnation process, Exception exception)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        return Tasks?.IsExplained?.Invoke(process, exception) is true && process.Calls?.IsOfUser(exception) is false
+            && new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()?.Module.Assembly)
+                .LastOrDefault(static one => one is not null && one != typeof(Task).Assembly) is { } owner && !CodeOwners.IsOfUser(owner);
     }
 
     /// <summary>Reports an exception that a framework has caught, unless the scenario expects it.</summary>

@@ -33,6 +33,9 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     /// <summary>Receives each exception that a live process throws, before anything has caught it, and judges it.</summary>
     public Action<Incarnation, Exception>? Thrown { get; set; }
 
+    /// <summary>Tells whether a fault explains an exception that <see cref="Thrown"/> has received.</summary>
+    public Func<Incarnation, Exception, bool>? IsExplained { get; set; }
+
     /// <summary>Whether a new task was announced, and not yet received.</summary>
     public bool ExpectsTask => _creator.Process is not null;
 
