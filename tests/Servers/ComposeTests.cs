@@ -1,3 +1,4 @@
+using System.Net;
 using SimGraph.Hosting;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Faults;
@@ -10,22 +11,25 @@ namespace SimGraph.Tests.Servers;
 
 /// <summary>A scenario reads a Compose file with one line.</summary>
 [Collection(ServerRuns.Collection)]
-public sealed class ComposeTests
+public sealed class ComposeTests : IDisposable
 {
     private const string Wallet = "simulation/samples/Wallet";
+
+    private readonly string _diary = RepositoryFiles.Find("tests", "Programs", "Diary", "Diary");
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public void Services_start_in_their_order_with_their_names_variables_and_volumes()
     {
-        using var folder = new TemporaryFolder();
-        string file = Path.Join(folder.Path, "compose.yaml"), diary = RepositoryFiles.Find("tests", "Programs", "Diary", "Diary");
-        File.WriteAllText(Path.Join(folder.Path, "entries.txt"), "mounted;");
-        File.WriteAllText(file, $$"""
+        File.WriteAllText(Path.Join(_folder.Path, "entries.txt"), "mounted;");
+        string file = Write($$"""
             services:
               cache: { image: redis, command: --requirepass word }
-              job: { build: {{diary}}, command: [job, thread] }
+              job: { build: {{_diary}}, command: [job, thread] }
               web:
-                build: {{diary}}
+                build: {{_diary}}
                 scale: 2
                 hostname: diary
                 environment: { Owner: "${OWNER}" }
@@ -48,6 +52,32 @@ public sealed class ComposeTests
         });
 
         Assert.Contains("Diary.dll", result.Builds.Select(static build => build.Key));
+    }
+
+    [Fact]
+    public void A_later_test_gets_a_changed_variable_and_a_changed_file()
+    {
+        const string Variable = "SIMGRAPH_TEST_HOST";
+        string file = Write($$"""services: { web: { build: {{_diary}}, hostname: "${{Variable}}" } }""");
+        void Resolves(string name) => ServerRuns.Passing(async (world, _) =>
+        {
+            await world.AddComposeAsync(file);
+            await Dns.GetHostAddressesAsync(name);
+        });
+
+        try
+        {
+            Environment.SetEnvironmentVariable(Variable, "first");
+            Resolves("first");
+            Environment.SetEnvironmentVariable(Variable, "second");
+            Resolves("second");
+            Write($$"""services: { third: { build: {{_diary}} } }""");
+            Resolves("third");
+        }
+        finally
+        {
+            Environment.SetEnvironmentVariable(Variable, null);
+        }
     }
 
     [Fact]
@@ -81,5 +111,12 @@ public sealed class ComposeTests
         await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(1), wallet);
         await paying;
         await wallet["audit"].RunAsync();
+    }
+
+    private string Write(string text)
+    {
+        string file = Path.Join(_folder.Path, "compose.yaml");
+        File.WriteAllText(file, text);
+        return file;
     }
 }

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Posix;
@@ -28,7 +29,7 @@ internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, I
     }
 
     public static PreparedServices OfCompose(ILibraryRun run, string[] files, Dictionary<string, string> variables) =>
-        OutsideRun.Once((files, variables), () =>
+        OutsideRun.Once((files, variables, OutsideRun.Call(() => Array.ConvertAll(files, FileContent.StampOf))), () =>
         {
             HostedSystem system = SystemReader.ReadForScenario(
                 files, name => variables.GetValueOrDefault(name) ?? Environment.GetEnvironmentVariable(name));

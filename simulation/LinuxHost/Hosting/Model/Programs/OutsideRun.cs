@@ -1,6 +1,7 @@
 // A scenario describes its servers while it runs, where files, threads and clocks are simulated, and child processes are refused. So all
 // that looks at the real computer happens on a thread that knows nothing of the run, and its result serves all runs of the process.
 
+using System.Collections;
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 using System.Text.Json;
@@ -28,7 +29,7 @@ internal static class OutsideRun
             && !plain.Options.HostsPrograms
             ? throw Refuse(plain, $"servers in a scenario also need `dotnet add package {PatchedRuntime.Package} --prerelease`") : null);
 
-    /// <summary>Like <see cref="Call"/>, but later runs get the same result, or the same failure, for equal inputs.</summary>
+    /// <summary>Like <see cref="Call"/>, but later runs get the same result or failure for equal inputs and real variables.</summary>
     public static T Once<T>(object inputs, Func<T> work)
         where T : class => Current is null ? Call(work) : Call(() =>
         {
@@ -37,7 +38,10 @@ internal static class OutsideRun
                 Known.Clear();
             }
 
-            return (T)Known.GetOrAdd($"{typeof(T)} {JsonSerializer.Serialize(inputs, Keys)}", _ => new(work)).Value;
+            // The rows of a theory may each set a variable, such as one that a Compose file refers to.
+            IEnumerable<string> variables = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
+                .Select(static variable => $"{variable.Key}={variable.Value}").Order(StringComparer.Ordinal);
+            return (T)Known.GetOrAdd($"{typeof(T)} {JsonSerializer.Serialize((inputs, variables), Keys)}", _ => new(work)).Value;
         });
 
     /// <summary>Returns the result of the work, which may take any time. A problem of this computer also fails the run.</summary>
