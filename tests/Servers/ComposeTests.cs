@@ -81,6 +81,22 @@ public sealed class ComposeTests : IDisposable
     }
 
     [Fact]
+    public void Clients_reach_each_replica_that_runs()
+    {
+        string file = Write($$"""services: { web: { build: {{_diary}}, scale: 2 } }""");
+
+        ServerRuns.Passing(async (world, _) =>
+        {
+            ServiceMachines system = await world.AddComposeAsync(file);
+            IPAddress[][] answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(static _ => Dns.GetHostAddressesAsync("web")));
+            Assert.Equal(2, answers.DistinctBy(static answer => answer[0]).Count());
+
+            system["web-1"].Machine.PowerLoss();
+            Assert.Equal(await Dns.GetHostAddressesAsync("web-2"), await Dns.GetHostAddressesAsync("web"));
+        });
+    }
+
+    [Fact]
     public void A_missing_file_fails_the_run() =>
         Assert.Equal("harness.cannot-run", ServerRuns.Of(static (world, _) => world.AddComposeAsync("missing.yaml")).Violation?.Name);
 

@@ -35,6 +35,9 @@ public sealed class SimulatedNames
 
     internal bool IsHealthy => !IsFailing && Latency != Timeout.InfiniteTimeSpan;
 
+    /// <summary>Returns the hosts of a service for a client, unless <see cref="Set"/> has the name; none for any other name.</summary>
+    internal Func<Machine, string, string[]>? Services { get; set; }
+
     /// <summary>Maps a name to hosts. An empty list removes the name.</summary>
     public void Set(string name, params IEnumerable<string> hosts)
     {
@@ -61,11 +64,16 @@ public sealed class SimulatedNames
 
     internal INameResolver Open(Incarnation process) => new ProcessNames(this, process);
 
-    private string[] Find(string name)
+    private string[] Find(Machine client, string name)
     {
         if (!IsFailing && _entries.TryGetValue(name, out Entry entry) && HostsOf(entry) is { Length: > 0 } hosts)
         {
             return hosts;
+        }
+
+        if (!IsFailing && Services?.Invoke(client, name) is [_, ..] replicas)
+        {
+            return replicas;
         }
 
         if (!IsFailing && _world.FindMachine(name) is { } machine && machine != _world.Harness)
@@ -119,7 +127,7 @@ public sealed class SimulatedNames
             }
 
             process.Rules?.LookupEnds(series, hasUsedTimer: latency > TimeSpan.Zero);
-            return names.Find(name);
+            return names.Find(process.Machine, name);
         }
     }
 }

@@ -43,6 +43,10 @@ internal sealed class RunServices : IProgramOutput, IDisposable
         run.Kernel.MachinesNamed = names.MachinesNamed;
         run.Kernel.Names = (client, name) => names.MachinesNamed(name).Any() ? names.Resolve(client, name)
             : MachineAddresses.Of(World, name) is { } address ? [address] : [];
+
+        // The world resolves the names for .NET programs. There, as for any other machine, a service that is off keeps its name.
+        World.Network.Names.Services = (client, name) =>
+            [.. (names.Answer(client, name) is [_, ..] running ? running : names.MachinesNamed(name)).Select(static one => one.Name)];
         run.Kernel.IsReadOnly = (machine, place) =>
             Machines.Replicas.Any(replica => replica.Machine == machine && replica.Volumes.IsReadOnly(place));
         run.Kernel.Healed += _natives.CheckWaits;
@@ -63,16 +67,8 @@ internal sealed class RunServices : IProgramOutput, IDisposable
     /// <summary>Adds machines for prepared services, starts those that need no demand, and waits until they are healthy.</summary>
     public async Task<IReadOnlyList<Replica>> AddAsync(PreparedServices prepared)
     {
-        IReadOnlyList<HostedService> services = prepared.Services;
-        Replica[] replicas = [.. OutsideRun.Call(() => Machines.Add(services)).Select(Machines.ReplicaOf)];
+        Replica[] replicas = [.. OutsideRun.Call(() => Machines.Add(prepared.Services)).Select(Machines.ReplicaOf)];
         World.Builds.AddRange(prepared.Builds);
-        foreach (string name in services.SelectMany(static service => service.Aliases.Append(service.Name)))
-        {
-            // The names of .NET programs are resolved by the world, and a URL has its host in lower case.
-            string[] hosts = [.. _run.Kernel.MachinesNamed(name).Select(static machine => machine.Name)];
-            Array.ForEach([name, name.ToLowerInvariant()], known => World.Network.Names.Set(known, hosts));
-        }
-
         Machines.Phase = _verdicts.HasFaults ? RunPhase.Workload : RunPhase.Start;
         await Task.WhenAll(replicas.Where(static one => !one.Service.StartsOnDemand).Select(one => StartAsync(one, replicas)));
         Machines.Phase = RunPhase.Workload;

@@ -21,22 +21,20 @@ internal sealed class ServiceNames(SystemMachines machines)
     }
 
     /// <summary>Returns no address if the name is unknown, or none of its machines is running.</summary>
-    public uint[] Resolve(Machine client, string name)
-    {
-        if (IsSame("localhost", name))
-        {
-            return [MachineAddresses.Loopback];
-        }
+    public uint[] Resolve(Machine client, string name) =>
+        IsSame("localhost", name) ? [MachineAddresses.Loopback] : [.. Answer(client, name).Select(MachineAddresses.Of)];
 
-        uint[] addresses =
-            [.. MachinesNamed(name).Where(machine => machine.IsOn || !machines.System.Rules.HasContainers).Select(MachineAddresses.Of)];
-        for (int last = addresses.Length - 1; last > 0; last--)
+    /// <summary>The machines whose addresses a client gets for the name of a service, in their order.</summary>
+    public Machine[] Answer(Machine client, string name)
+    {
+        Machine[] found = [.. MachinesNamed(name).Where(machine => machine.IsOn || !machines.System.Rules.HasContainers)];
+        for (int last = found.Length - 1; last > 0; last--)
         {
             uint other = client.World.Choose(client.World.Site("hosted.dns.order"), client, (uint)last + 1);
-            (addresses[last], addresses[other]) = (addresses[other], addresses[last]);
+            (found[last], found[other]) = (found[other], found[last]);
         }
 
-        return addresses;
+        return found;
     }
 
     public IEnumerable<Machine> MachinesNamed(string name) =>
