@@ -96,6 +96,19 @@ public sealed class ComposeTests : IDisposable
         });
     }
 
+    [Theory]
+    [InlineData("2m", null)]
+    [InlineData("1m", "leak.stop-too-slow")]
+    public void A_random_stop_may_take_the_grace_period(string period, string? violation)
+    {
+        string file = Write($$"""services: { web: { build: {{_diary}}, stop_grace_period: {{period}}, command: "--Drains=0:01:30" } }""");
+
+        RunResult result = ServerRuns.Of(async (world, harness) => await RandomFaults.RunAsync(
+            world, harness, TimeSpan.FromSeconds(10), await world.AddComposeAsync(file), new() { Kinds = [MachineFaultKind.Stop] }));
+
+        Assert.Equal((violation, true), (result.Violation?.Name, result.VirtualTime > TimeSpan.FromMinutes(1)));
+    }
+
     [Fact]
     public void A_missing_file_fails_the_run() =>
         Assert.Equal("harness.cannot-run", ServerRuns.Of(static (world, _) => world.AddComposeAsync("missing.yaml")).Violation?.Name);

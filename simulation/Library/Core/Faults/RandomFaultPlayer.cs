@@ -10,10 +10,8 @@ namespace SimGraph.Simulation.Faults;
 
 /// <summary>Plays the faults of <see cref="RandomFaults"/>, and restarts the programs that end because of a disk error.</summary>
 internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOnlyList<Machine> machines, TimeSpan? longestOutage)
-    : MachineFaultPlayer(world, clock, () => machines, StopTimeout, static machine => machine.Restart())
+    : MachineFaultPlayer(world, clock, () => machines, stopTimeout: default, static machine => machine.Restart())
 {
-    public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
-
     private const int WindowBytes = 64 * 1024;
 
     private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
@@ -86,6 +84,8 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
         disk.CallFailed += Supervise;
         return end + (() => disk.CallFailed -= Supervise);
     }
+
+    protected override Task StopAsync(Machine machine) => machine.StopAsync(machine.Options.StopLimit);
 
     // The copy may refuse to run. Damage to the files shows only when the first process reads them again.
     private Action StartCopy(Fault fault, Machine machine)

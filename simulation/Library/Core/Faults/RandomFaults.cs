@@ -45,15 +45,19 @@ public static class RandomFaults
         RandomFaultPlan plan = source.Take(world, duration, machines.Count, options);
         var player = new RandomFaultPlayer(world, harness.Clock, machines, options.LongestOutage);
         machines.ToList().ForEach(static machine => machine.Supervision |= Supervision.AtStart);
+        TimeSpan stopLimit = machines.Select(static machine => machine.Options.StopLimit).Append(TaskScope.DefaultStopLimit).Max();
         await using (var faults = new TaskScope(harness.Tasks, "faults"))
         {
-            new MachineFaults(world, harness, plan.Faults, RandomFaultPlayer.StopTimeout, new Restarted(machines), faults)
+            new MachineFaults(world, harness, plan.Faults, stopLimit, new Restarted(machines), faults)
             {
                 Triggers = plan.Triggers,
                 SweptKinds = [.. RandomMachineFaults.Kinds.Intersect(options.Kinds)],
                 Player = player,
             }.Start();
             await harness.Clock.DelayAsync(duration, CancellationToken.None);
+
+            // A stop that has begun gets its whole time.
+            await faults.StopAsync(stopLimit);
         }
 
         player.HealAll();

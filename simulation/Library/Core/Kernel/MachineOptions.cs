@@ -68,6 +68,9 @@ public sealed record MachineOptions
     /// </summary>
     public bool AllowsCancelledLoops { get; init; }
 
+    /// <summary>How long its program may take to end when <c>RandomFaults</c> stops it, up to 30 days. Default 30 seconds.</summary>
+    public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(30);
+
     /// <summary>What <c>Environment.ProcessorCount</c> returns with SimGraph.Interception, from 1 to 256. Default 2.</summary>
     public int Processors { get; init; } = 2;
 
@@ -96,6 +99,8 @@ public sealed record MachineOptions
         ArgumentOutOfRangeException.ThrowIfGreaterThan(Math.Abs(ClockDriftPartsPerMillion), 500_000, nameof(ClockDriftPartsPerMillion));
         ArgumentOutOfRangeException.ThrowIfLessThan(Processors, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(Processors, 256);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(StopLimit, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(StopLimit, TimeSpan.FromDays(30));
         ArgumentNullException.ThrowIfNull(TimeZone);
         ArgumentNullException.ThrowIfNull(Culture);
         ArgumentNullException.ThrowIfNull(Variables);

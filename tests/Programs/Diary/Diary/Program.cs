@@ -14,6 +14,11 @@ if (app.Configuration["Needs"] is { } needed)
     _ = (await http.GetStringAsync(new Uri(needed)))[app.Configuration.GetValue<int>("Reads")];
 }
 
+if (app.Configuration.GetValue<TimeSpan?>("Drains") is { } drain)
+{
+    app.Lifetime.ApplicationStopped.Register(() => Thread.Sleep(drain));
+}
+
 app.MapStaticAssets();
 app.MapControllers();
 app.Run();

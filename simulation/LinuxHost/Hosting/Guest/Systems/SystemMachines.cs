@@ -276,8 +276,8 @@ internal sealed class SystemMachines
         && !System.Services.SelectMany(static other => other.DependsOn)
             .Any(dependency => dependency.Service == service.Name && dependency.Condition == ServiceCondition.Healthy);
 
-    private void AddReplicas(HostedService service) => _all.AddRange(
-        SystemPlan.MachinesOf(service).Select(name => AddReplica(service, _world.AddMachine(name, Options), original: null).Machine));
+    private void AddReplicas(HostedService service) => _all.AddRange(SystemPlan.MachinesOf(service).Select(name =>
+        AddReplica(service, _world.AddMachine(name, Options with { StopLimit = service.StopTimeout }), original: null).Machine));
 
     private Replica AddReplica(HostedService service, Machine machine, Replica? original)
     {
