@@ -110,6 +110,24 @@ public sealed class ComposeTests : IDisposable
     }
 
     [Fact]
+    public void A_program_has_the_folders_of_its_container()
+    {
+        string file = Write($$"""
+            services:
+              web:
+                build:
+                  context: {{_diary}}
+                  dockerfile_inline: |
+                    FROM mcr.microsoft.com/dotnet/aspnet:11.0
+                    WORKDIR /Diary
+                    ENTRYPOINT ["dotnet", "/Diary/Diary.dll"]
+                working_dir: /data
+            """);
+
+        Assert.Equal("/Diary/ /data True", Get(file, "folders"));
+    }
+
+    [Fact]
     public void A_missing_file_fails_the_run() =>
         Assert.Equal("harness.cannot-run", ServerRuns.Of(static (world, _) => world.AddComposeAsync("missing.yaml")).Violation?.Name);
 
@@ -140,6 +158,18 @@ public sealed class ComposeTests : IDisposable
         await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(1), wallet);
         await paying;
         await wallet["audit"].RunAsync();
+    }
+
+    private static string? Get(string file, string path)
+    {
+        string? answer = null;
+        ServerRuns.Passing(async (world, _) =>
+        {
+            await world.AddComposeAsync(file);
+            using var http = new HttpClient();
+            answer = await http.GetStringAsync($"http://web:8080/{path}");
+        });
+        return answer;
     }
 
     private string Write(string text)

@@ -33,13 +33,14 @@ public sealed class BuiltProgram
     {
     }
 
-    internal BuiltProgram(Assembly caller, string name, IEnumerable<string> arguments)
+    internal BuiltProgram(Assembly caller, string name, IEnumerable<string> arguments, (string Own, string Working)? folders = null)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         AssemblyLoadContext tests = AssemblyLoadContext.GetLoadContext(caller)!;
         _arguments = [.. arguments ?? throw new ArgumentNullException(nameof(arguments))];
         using IDisposable? unwatched = InterceptedRun.PauseWatchdog();
         _build = PatchedRuntime.IsLoaded ? InterceptedRun.Really(() => ProgramBuild.Of(ProgramPaths.Find(name), tests)) : null;
+        _build = folders is var (own, working) ? _build! with { VisibleFolder = own, WorkingFolder = working } : _build;
     }
 
     /// <summary>Its environment variables, in addition to those of its machine.</summary>

@@ -101,8 +101,8 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
     public string? FindProject(string project) => ProgramPaths.FindProject(project);
 
     public Func<IPlatform, CancellationToken, Task> ProgramOf(
-        string path, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> variables, Assembly tests) =>
-        new BuiltProgram(tests, path, arguments) { Variables = variables };
+        string path, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> variables, (string Own, string Working) folders,
+        Assembly tests) => new BuiltProgram(tests, path, arguments, folders) { Variables = variables };
 
     /// <summary>The task of the running code, even in the callback of a timer.</summary>
     public SimulatedTask EnsureTask() => World.Scheduler.Current ?? Process.Incarnation.EnsureTimerTask();

@@ -25,7 +25,9 @@ internal interface ILibraryRun
     /// <param name="path">Its assembly.</param>
     /// <param name="arguments">Its command line.</param>
     /// <param name="variables">Its environment.</param>
+    /// <param name="folders">Where it sees its own files, and where it starts.</param>
     /// <param name="tests">An assembly in the load context of the tests.</param>
     Func<IPlatform, CancellationToken, Task> ProgramOf(
-        string path, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> variables, Assembly tests);
+        string path, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> variables, (string Own, string Working) folders,
+        Assembly tests);
 }

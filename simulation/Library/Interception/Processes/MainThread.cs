@@ -17,9 +17,9 @@ internal static class MainThread
         process.Build = build;
         process.Machine.World.Builds.Add(build.Identity);
         ProgramRestarts.Of(process.Machine).Watch(process);
-        Environment.CurrentDirectory = ProgramBuild.VisibleFolder;
+        Environment.CurrentDirectory = build.WorkingFolder ?? build.VisibleFolder;
         EnvironmentDetours.Prepare(build.Entry, [build.Entry.Location, .. arguments], variables);
-        build.Settings.ToList().ForEach(static one => AppContext.SetData(one.Key, one.Value));
+        InterceptedRun.Really(build.ListSettings).ToList().ForEach(static one => AppContext.SetData(one.Key, one.Value));
 
         SignalDetours.Signals signals = process.Part<SignalDetours.Signals>();
         using CancellationTokenRegistration terminating = stop.Register(() =>

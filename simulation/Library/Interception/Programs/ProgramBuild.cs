@@ -1,7 +1,7 @@
 // The code of a build is loaded and compiled once, and not for each boot: its processes differ only in their static fields.
 //
-// A process sees the folder of its build at /app, as in a container. So a run does not depend on where the build is, and after an upgrade
-// the new build finds what the old one has written beside itself.
+// A process sees the folder of its build at /app, or where its container has it. So a run does not depend on where the build is, and after
+// an upgrade the new build finds what the old one has written beside itself.
 
 using System.Collections.Concurrent;
 using System.IO.Hashing;
@@ -15,28 +15,35 @@ using SimGraph.Simulation.Kernel.Interception;
 namespace SimGraph.Simulation.Interception.Programs;
 
 /// <summary>One build of a program, with its code, its files and its settings. All runs share it.</summary>
-internal sealed class ProgramBuild
+internal sealed record ProgramBuild
 {
     private const string WebRoot = "wwwroot";
 
     private static readonly ConditionalWeakTable<AssemblyLoadContext, ConcurrentDictionary<string, Lazy<ProgramBuild>>> Known = [];
 
+    private readonly string _entry;
+    private readonly KeyValuePair<string, string>[] _properties;
+
     private ProgramBuild(string entry, RewrittenCopies copies, AssemblyLoadContext tests)
     {
-        (Folder, Context) = (Path.GetDirectoryName(entry)!, new ProgramContext(entry, copies, tests));
+        (_entry, Folder, Context) = (entry, Path.GetDirectoryName(entry)!, new ProgramContext(entry, copies, tests));
         Entry = Context.LoadFromAssemblyName(AssemblyName.GetAssemblyName(entry));
 
         // A build leaves the static files of a web project in their source folder.
         string? webRoot = ReadJson(Path.ChangeExtension(entry, "staticwebassets.runtime.json"))?["ContentRoots"]?.AsArray()
             .Select(static root => Path.TrimEndingDirectorySeparator((string)root!)).FirstOrDefault(static root => root.EndsWith(WebRoot));
         Mounts = [.. webRoot is null || Directory.Exists(Path.Join(Folder, WebRoot)) ? [] : new[] { (WebRoot, webRoot) }, ("", Folder)];
-        Settings = SettingsOf(entry);
+        JsonNode? properties = ReadJson(Path.ChangeExtension(entry, "runtimeconfig.json"))?["runtimeOptions"]?["configProperties"];
+        _properties = [.. properties?.AsObject().Select(static one => KeyValuePair.Create(one.Key, $"{one.Value}")) ?? []];
         byte[] versions = [.. Context.Files.SelectMany(static file => ProgramContext.VersionOf(file).ToByteArray())];
         Identity = new(Path.GetFileName(entry), new Guid(XxHash128.Hash(versions)));
     }
 
     /// <summary>The folder in which a process sees its build, without a separator at its end.</summary>
-    public static string VisibleFolder => Path.Join(Path.GetPathRoot(PatchedRuntime.OutputFolder), "app");
+    public string VisibleFolder { get; init; } = Path.Join(Path.GetPathRoot(PatchedRuntime.OutputFolder), "app");
+
+    /// <summary>The folder in which a process starts; null for <see cref="VisibleFolder"/>.</summary>
+    public string? WorkingFolder { get; init; }
 
     /// <summary>The real folder.</summary>
     public string Folder { get; }
@@ -50,9 +57,6 @@ internal sealed class ProgramBuild
 
     /// <summary>The real folders that appear in <see cref="VisibleFolder"/>, by their paths within it. The first match applies.</summary>
     public (string Path, string RealFolder)[] Mounts { get; }
-
-    /// <summary>What the host of .NET would put into <c>AppContext</c>.</summary>
-    public Dictionary<string, string> Settings { get; }
 
     /// <summary>Whether an unhandled SIGTERM raises <c>ProcessExit</c>, as it did before .NET 10.</summary>
     public bool ExitsOnSignal => InterceptedRun.Really(Entry.GetCustomAttribute<TargetFrameworkAttribute>) is { } target
@@ -75,19 +79,19 @@ internal sealed class ProgramBuild
     public string? VisiblePathOf(Assembly assembly) => (Context.FindFile(assembly) ?? assembly.Location) is var file
         && file.StartsWith(Folder + Path.DirectorySeparatorChar, StringComparison.Ordinal) ? VisibleFolder + file[Folder.Length..] : null;
 
-    private static JsonNode? ReadJson(string path) => File.Exists(path) ? JsonNode.Parse(File.ReadAllText(path)) : null;
-
-    // .NET has read most of its own switches for the whole real process, so mainly those of the program and its packages take effect.
-    private Dictionary<string, string> SettingsOf(string entry)
+    /// <summary>What the host of .NET would put into <c>AppContext</c>.</summary>
+    /// <remarks>.NET has read most of its own switches for the whole real process, so mainly those of the program take effect.</remarks>
+    public Dictionary<string, string> ListSettings()
     {
         string Visible(string file) => Path.Join(VisibleFolder, Path.GetFileName(file));
-        JsonNode? properties = ReadJson(Path.ChangeExtension(entry, "runtimeconfig.json"))?["runtimeOptions"]?["configProperties"];
-        return new(properties?.AsObject().Select(static one => KeyValuePair.Create(one.Key, $"{one.Value}")) ?? [])
+        return new(_properties)
         {
             ["APP_CONTEXT_BASE_DIRECTORY"] = VisibleFolder + Path.DirectorySeparatorChar,
-            ["APP_CONTEXT_DEPS_FILES"] = Visible(Path.ChangeExtension(entry, "deps.json")),
+            ["APP_CONTEXT_DEPS_FILES"] = Visible(Path.ChangeExtension(_entry, "deps.json")),
             ["TRUSTED_PLATFORM_ASSEMBLIES"] = string.Join(
                 Path.PathSeparator, Context.Files.Select(Visible).Concat(ProgramContext.FrameworkFiles.Values)),
         };
     }
+
+    private static JsonNode? ReadJson(string path) => File.Exists(path) ? JsonNode.Parse(File.ReadAllText(path)) : null;
 }

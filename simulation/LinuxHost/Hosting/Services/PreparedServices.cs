@@ -6,7 +6,6 @@ using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Posix;
-using SimGraph.Posix.Files;
 using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Hosting.Services;
@@ -68,15 +67,11 @@ internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, I
             [.. servers.Select(static server => KeyValuePair.Create(server, Guid.Empty))]);
     }
 
-    // A built program always has the same folder, so its volumes move with it.
-    private static HostedService InProgramFolder(HostedService service) => service with
+    // The folder of a built program hides the real files at its place, so it cannot be the root.
+    private static HostedService InProgramFolder(HostedService service)
     {
-        ImageFolder = ProgramFolder,
-        WorkingFolder = ProgramFolder,
-        Volumes =
-        [
-            .. service.Volumes.Select(volume => service.ImageFolder != "/" && MachineFiles.IsWithin(volume.Target, service.ImageFolder)
-                ? volume with { Target = ProgramFolder + volume.Target[service.ImageFolder.Length..] } : volume),
-        ],
-    };
+        string own = service.ImageFolder == "/" ? ProgramFolder : service.ImageFolder;
+        bool startsThere = service.WorkingFolder is null || service.WorkingFolder == service.ImageFolder;
+        return service with { ImageFolder = own, WorkingFolder = startsThere ? own : service.WorkingFolder };
+    }
 }

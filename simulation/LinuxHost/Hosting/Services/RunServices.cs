@@ -176,7 +176,8 @@ internal sealed class RunServices : IProgramOutput, IDisposable
                 Machines.OnExit(replica, new HostedExit(code, exit.Failure), isTolerated: false);
             }
         });
-        return _run.ProgramOf(program.Path, program.Arguments, program.Environment, typeof(RunServices).Assembly)(platform, stop);
+        (string, string) folders = (replica.Service.ImageFolder, replica.Service.WorkingFolder!);
+        return _run.ProgramOf(program.Path, program.Arguments, program.Environment, folders, typeof(RunServices).Assembly)(platform, stop);
     }
 
     private sealed class Owner : IDisposable

@@ -21,5 +21,6 @@ if (app.Configuration.GetValue<TimeSpan?>("Drains") is { } drain)
 
 app.MapStaticAssets();
 app.MapControllers();
+app.MapGet("/folders", static () => $"{AppContext.BaseDirectory} {Environment.CurrentDirectory} {File.Exists("/Diary/Diary.dll")}");
 app.Run();
 return 0;
