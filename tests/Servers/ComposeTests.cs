@@ -127,6 +127,20 @@ public sealed class ComposeTests : IDisposable
         Assert.Equal("/Diary/ /data True", Get(file, "folders"));
     }
 
+    [Theory]
+    [InlineData("", "Europe/Berlin  web")]
+    [InlineData("TZ: Asia/Tokyo, LANG: de_DE.UTF-8", "Asia/Tokyo de-DE web")]
+    [InlineData("TZ: Nowhere, LC_ALL: C.UTF-8", "UTC  web")]
+    public void A_program_has_the_time_zone_and_the_culture_of_its_container(string variables, string expected)
+    {
+        string file = Write($$"""
+            services: { web: { build: {{_diary}}, environment: { {{variables}} } } }
+            x-simgraph: { time-zone: Europe/Berlin }
+            """);
+
+        Assert.Equal(expected, Get(file, "locale"));
+    }
+
     [Fact]
     public void A_missing_file_fails_the_run() =>
         Assert.Equal("harness.cannot-run", ServerRuns.Of(static (world, _) => world.AddComposeAsync("missing.yaml")).Violation?.Name);

@@ -181,7 +181,7 @@ internal sealed unsafe class SqliteLibrary
     [UnmanagedCallersOnly]
     private static int GetLocalTime(long* seconds, int* fields)
     {
-        TimeZoneInfo? simulated = (PatchedRuntime.Current as InterceptedRun)?.Process.Machine.Options.TimeZone;
+        TimeZoneInfo? simulated = (PatchedRuntime.Current as InterceptedRun)?.Process.TimeZone;
         using var real = new RealScope();
         DateTimeOffset time = TimeZoneInfo.ConvertTime(DateTimeOffset.FromUnixTimeSeconds(*seconds), simulated ?? TimeZoneInfo.Local);
         ReadOnlySpan<int> values = [time.Second, time.Minute, time.Hour, time.Day, time.Month - 1, time.Year - 1900];

@@ -11,7 +11,7 @@ internal static class CultureDetours
 
     private static Defaults OfProcess => InterceptedRun.Current.Process.Part<Defaults>();
 
-    private static CultureInfo OfMachine => InterceptedRun.Current.Process.Machine.Options.Culture;
+    private static CultureInfo OfMachine => InterceptedRun.Current.Process.Culture;
 
     /// <summary>Some test frameworks set the culture of the real computer for each test. Call it in the context of the run.</summary>
     public static void ForgetCultureOfTest()

@@ -15,6 +15,8 @@ internal static class MainThread
         CancellationToken stop)
     {
         process.Build = build;
+        process.TimeZone = InterceptedRun.Really(() => ProgramLocale.ZoneOf(variables)) ?? process.TimeZone;
+        process.Culture = InterceptedRun.Really(() => ProgramLocale.CultureOf(variables)) ?? process.Culture;
         process.Machine.World.Builds.Add(build.Identity);
         ProgramRestarts.Of(process.Machine).Watch(process);
         Environment.CurrentDirectory = build.WorkingFolder ?? build.VisibleFolder;

@@ -67,7 +67,7 @@ internal static class TimeDetours
     // .NET tells the local zone from UTC by its identity.
     private sealed class LocalZone
     {
-        public TimeZoneInfo Value { get; } = (TimeZoneInfo)InterceptedRun.Copy(Run.Process.Machine.Options.TimeZone);
+        public TimeZoneInfo Value { get; } = (TimeZoneInfo)InterceptedRun.Copy(Run.Process.TimeZone);
     }
 
     // The clock stands still within a step. Code that polls it would never end, so after a thousand readings each takes 100 ns, about as

@@ -17,6 +17,9 @@ internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, I
 {
     private const string ProgramFolder = "/app";
 
+    /// <summary>Has the time zone and the culture that a Compose file has chosen.</summary>
+    public RunCalendar Calendar { get; private init; } = new();
+
     public static PreparedServices Of(ILibraryRun run, HostedService[] services)
     {
         var system = new HostedSystem(services, string.Empty) { IsOfScenario = true };
@@ -43,7 +46,8 @@ internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, I
                     Environment = service.Program.Environment.UnionBy(system.Environment, static one => one.Key).ToDictionary(),
                 },
             };
-            return Prepare(run, new HostedSystem([.. system.Services.Select(OfScenario)], string.Empty));
+            return Prepare(run, new HostedSystem([.. system.Services.Select(OfScenario)], string.Empty))
+                with { Calendar = new RunCalendar().In(system.TimeZone, system.Culture) };
         });
 
     private static PreparedServices Prepare(ILibraryRun run, HostedSystem system)

@@ -27,6 +27,7 @@ internal sealed class RunServices : IProgramOutput, IDisposable
     private readonly NativeMachines _natives;
     private readonly ExitVerdicts _verdicts;
     private readonly ExitRules _exits;
+    private readonly Dictionary<string, RunCalendar> _calendars = [];
 
     /// <param name="run">The run, whose scenario is calling.</param>
     /// <param name="plan">The services that exist from the start, and the settings of all.</param>
@@ -69,6 +70,7 @@ internal sealed class RunServices : IProgramOutput, IDisposable
     {
         Replica[] replicas = [.. OutsideRun.Call(() => Machines.Add(prepared.Services)).Select(Machines.ReplicaOf)];
         World.Builds.AddRange(prepared.Builds);
+        Array.ForEach(replicas, replica => _calendars[replica.Service.Name] = prepared.Calendar);
         Machines.Phase = _verdicts.HasFaults ? RunPhase.Workload : RunPhase.Start;
         await Task.WhenAll(replicas.Where(static one => !one.Service.StartsOnDemand).Select(one => StartAsync(one, replicas)));
         Machines.Phase = RunPhase.Workload;
@@ -115,9 +117,17 @@ internal sealed class RunServices : IProgramOutput, IDisposable
             Replica replica = booted == machine ? Machines.ReplicaOf(machine) : Machines.AddCopy(machine, booted);
             (replica.ShouldRun, replica.HasCompleted) = (!replica.IsCopy, false);
             HostedCommand command = !replica.IsCopy && machine.Boots == number ? first : Machines.PrepareStart(replica, replica.Program);
+            command = Complete(command, replica.Service);
             return StartNative(replica, command, platform) is { } native ? RunNativeAsync(replica, native, stop)
-                : RunBuiltAsync(replica, platform, stop);
+                : RunBuiltAsync(replica, command, platform, stop);
         });
+    }
+
+    private HostedCommand Complete(HostedCommand command, HostedService service)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        RunCalendar calendar = _calendars.GetValueOrDefault(service.Name, _plan.Calendar);
+        return ProgramEnvironment.Complete(command, service, _plan with { Calendar = calendar });
     }
 
     private NativeProgram? StartNative(Replica replica, HostedCommand command, IPlatform platform)
@@ -133,7 +143,7 @@ internal sealed class RunServices : IProgramOutput, IDisposable
         (process.IsNative, process.Rules) = (true, null);
         World.Trace.Secrets?.AddSettings(
             replica.Program.Environment.Select(static one => KeyValuePair.Create(one.Key, (string?)one.Value)));
-        command = NativeDotnet.CommandOf(ProgramEnvironment.Complete(command, replica.Service, _plan), DotNetCode.Root);
+        command = NativeDotnet.CommandOf(command, DotNetCode.Root);
         NativeProgram program = _natives.Add(replica.Machine, platform, _run.Kernel, command, replica.Server?.Watch(this) ?? this);
         replica.OnStart(program);
         return program;
@@ -163,7 +173,7 @@ internal sealed class RunServices : IProgramOutput, IDisposable
         await new TaskCompletionSource().Task;
     }
 
-    private Task RunBuiltAsync(Replica replica, IPlatform platform, CancellationToken stop)
+    private Task RunBuiltAsync(Replica replica, HostedCommand command, IPlatform platform, CancellationToken stop)
     {
         (Machine machine, Incarnation process, HostedProgram program) = (replica.Machine, replica.Machine.Process!, replica.Program);
         machine.Supervision |= replica.Service.Restart == RestartPolicy.Never ? Supervision.None : Supervision.ByPolicy;
@@ -176,8 +186,10 @@ internal sealed class RunServices : IProgramOutput, IDisposable
                 Machines.OnExit(replica, new HostedExit(code, exit.Failure), isTolerated: false);
             }
         });
+        Dictionary<string, string> variables = new(program.Environment);
+        command.Defaults.Select(static one => one.Split('=', 2)).ToList().ForEach(one => variables.TryAdd(one[0], one[1]));
         (string, string) folders = (replica.Service.ImageFolder, replica.Service.WorkingFolder!);
-        return _run.ProgramOf(program.Path, program.Arguments, program.Environment, folders, typeof(RunServices).Assembly)(platform, stop);
+        return _run.ProgramOf(program.Path, program.Arguments, variables, folders, typeof(RunServices).Assembly)(platform, stop);
     }
 
     private sealed class Owner : IDisposable

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Diary;
 
 if (args is ["job", string job])
@@ -22,5 +23,6 @@ if (app.Configuration.GetValue<TimeSpan?>("Drains") is { } drain)
 app.MapStaticAssets();
 app.MapControllers();
 app.MapGet("/folders", static () => $"{AppContext.BaseDirectory} {Environment.CurrentDirectory} {File.Exists("/Diary/Diary.dll")}");
+app.MapGet("/locale", () => $"{TimeZoneInfo.Local.Id} {CultureInfo.CurrentCulture} {app.Configuration["HOSTNAME"]}");
 app.Run();
 return 0;
