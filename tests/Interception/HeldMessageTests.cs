@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Hosting;
@@ -66,6 +67,28 @@ public sealed class HeldMessageTests
         held.Release();
 
         await request;
+    });
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    public void Two_held_messages_of_one_connection_keep_their_order(int first, int arrived) => Play(async (world, server, orders) =>
+    {
+        Task<HeldMessage>[] holding = [world.Network.HoldAsync(world.Harness, server), world.Network.HoldAsync(world.Harness, server)];
+        using var client = new TcpClient();
+        await client.ConnectAsync("server", 80);
+        foreach (int id in (int[])[1, 2, 3])
+        {
+            await client.GetStream().WriteAsync(Encoding.UTF8.GetBytes($"POST /orders/{id} HTTP/1.1\r\nHost: server\r\n\r\n"));
+        }
+
+        (await holding[first]).Release();
+        await Task.Delay(1000);
+        Assert.Equal(arrived, orders.Count);
+
+        (await holding[1 - first]).Release();
+        await Task.Delay(1000);
+        Assert.Equal([1, 2, 3], orders);
     });
 
     private static void Play(Func<World, Machine, List<int>, Task> scenario) => Runs.Passing(async (world, _) =>

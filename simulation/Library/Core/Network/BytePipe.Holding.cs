@@ -1,22 +1,28 @@
 namespace SimGraph.Simulation.Network;
 
-/// <content>Holds a message for the scenario. It gets an arrival that no run reaches, so that all later flights queue behind it.</content>
+/// <content>
+/// Holds messages for the scenario. Each gets an arrival of its own that no run reaches, so that all later flights queue behind it.
+/// </content>
 internal sealed partial class BytePipe
 {
     private const long HeldArrival = long.MaxValue / 2;
 
-    public void Release()
+    private int _holds;
+
+    /// <summary>Lets the flights with this arrival continue, up to an earlier message that is still held.</summary>
+    public void Release(long held)
     {
         _link.HeldMessages--;
-        _lastArrival = _link.ArrivalOf(0);
+        long arrival = _link.ArrivalOf(0);
         for (int left = _flights.Count; left > 0; left--)
         {
             Flight flight = _flights.TakeFirst();
-            _lastArrival = flight.Arrival >= HeldArrival ? _lastArrival : Math.Max(_lastArrival, flight.Arrival);
-            _flights.Add(flight.Arrival >= HeldArrival ? flight with { Arrival = _lastArrival } : flight);
+            arrival = flight.Arrival < held ? Math.Max(arrival, flight.Arrival) : arrival;
+            _flights.Add(flight.Arrival == held ? flight with { Arrival = arrival } : flight);
         }
 
-        _link.NoteDelay(long.MaxValue, _lastArrival);
+        _lastArrival = _lastArrival == held ? arrival : _lastArrival;
+        _link.NoteDelay(arrival < HeldArrival ? long.MaxValue : 0, arrival);
         if (IsScheduled)
         {
             _scheduler.Cancel(this);
@@ -27,16 +33,16 @@ internal sealed partial class BytePipe
     // Returns false unless the scenario waits for these bytes.
     private bool TryHold(ReadOnlySpan<byte> chunk)
     {
-        if (_lastArrival >= HeldArrival || _network.TakeWanted(_link, chunk) is not { } wanted)
+        if (_network.TakeWanted(_link, chunk) is not { } wanted)
         {
             return false;
         }
 
-        _lastArrival = HeldArrival;
+        _lastArrival = HeldArrival + ++_holds;
         _link.HeldMessages++;
         _network.Faults.Count(NetworkFault.Stall, _sender.Host.Machine, _sender.Id);
         SendChunk(chunk, 0);
-        wanted.Held.SetResult(new HeldMessage(this, chunk));
+        wanted.Held.SetResult(new HeldMessage(this, _lastArrival, chunk));
         return true;
     }
 }

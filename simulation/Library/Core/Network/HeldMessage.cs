@@ -6,23 +6,25 @@ namespace SimGraph.Simulation.Network;
 /// </summary>
 public sealed class HeldMessage
 {
+    private readonly long _arrival;
     private BytePipe? _pipe;
 
-    internal HeldMessage(BytePipe pipe, ReadOnlySpan<byte> bytes) => (_pipe, Bytes) = (pipe, bytes.ToArray());
+    internal HeldMessage(BytePipe pipe, long arrival, ReadOnlySpan<byte> bytes) =>
+        (_pipe, _arrival, Bytes) = (pipe, arrival, bytes.ToArray());
 
     /// <summary>What was written.</summary>
     public ReadOnlyMemory<byte> Bytes { get; }
 
     /// <summary>Lets the bytes arrive, unless their connection has been reset meanwhile.</summary>
     /// <exception cref="InvalidOperationException">The message has been released or dropped.</exception>
-    public void Release() => Take().Release();
+    public void Release() => Take().Release(_arrival);
 
     /// <summary>Loses the bytes. TCP cannot continue without them, so both ends of their connection are reset.</summary>
     /// <exception cref="InvalidOperationException">The message has been released or dropped.</exception>
     public void Drop()
     {
         BytePipe pipe = Take();
-        pipe.Release();
+        pipe.Release(_arrival);
         pipe.LoseInFlight();
     }
 
