@@ -124,8 +124,25 @@ public sealed class BuiltProgramTests
     [InlineData("Dairy", "(Diary, OldDiary, SimGraph.")]
     [InlineData("OrdinaryLibrary", "with an entry point")]
     [InlineData("expected.txt", "with an entry point")]
+    [InlineData(".", "is a folder")]
     public void A_wrong_name_is_refused_with_its_cause(string name, string cause) =>
         Assert.Contains(cause, Assert.Throws<ArgumentException>(() => new BuiltProgram(name)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("Microsoft.NETCore.App", "99.0.0", "needs Microsoft.NETCore.App 99.0.0")]
+    [InlineData("Microsoft.WindowsDesktop.App", "8.0.0", "needs Microsoft.WindowsDesktop.App 8.0.0")]
+    [InlineData(null, null, "has no Diary.runtimeconfig.json")]
+    public void A_program_whose_framework_is_missing_is_refused(string? framework, string? version, string cause)
+    {
+        using var folder = new TemporaryFolder();
+        string program = Path.Join(folder.Path, "Diary.dll");
+        File.Copy(OldPath, program);
+        File.WriteAllText(
+            Path.ChangeExtension(program, framework is null ? "txt" : "runtimeconfig.json"),
+            $$"""{ "runtimeOptions": { "frameworks": [{ "name": "{{framework}}", "version": "{{version}}" }] } }""");
+
+        A_wrong_name_is_refused_with_its_cause(program, cause);
+    }
 
     [Fact]
     public void A_stop_test_of_a_sound_program_passes() => VerdictOnly.Run(

@@ -9,6 +9,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
 using System.Runtime.Versioning;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -93,5 +94,7 @@ internal sealed record ProgramBuild
         };
     }
 
-    private static JsonNode? ReadJson(string path) => File.Exists(path) ? JsonNode.Parse(File.ReadAllText(path)) : null;
+    /// <summary>Returns null if there is no such file. The host of .NET allows comments in its own.</summary>
+    public static JsonNode? ReadJson(string path) => !File.Exists(path) ? null
+        : JsonNode.Parse(File.ReadAllText(path), documentOptions: new() { CommentHandling = JsonCommentHandling.Skip });
 }

@@ -1,4 +1,5 @@
 using System.Reflection.PortableExecutable;
+using System.Text.Json.Nodes;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Programs;
@@ -12,15 +13,14 @@ internal static class ProgramPaths
         string path = FindProject(name) ?? Path.GetFullPath(name, PatchedRuntime.OutputFolder);
         if (File.Exists(path))
         {
-            return HasEntryPoint(path) ? path
-                : throw new ArgumentException($"{path} is not the .dll of a .NET program with an entry point", nameof(name));
+            return FindProblem(path) is { } problem ? throw new ArgumentException($"{path} {problem}", nameof(name)) : path;
         }
 
         string[] programs = [.. Projects().Where(static one => File.Exists(one.Assembly) && HasEntryPoint(one.Assembly))
             .Select(static one => Path.GetFileNameWithoutExtension(one.File)).Order(StringComparer.Ordinal)];
         throw new ArgumentException(
             $"{name} is not a program that the test project references ({(programs is [] ? "it has none" : string.Join(", ", programs))}), "
-                + $"and the file {path} does not exist",
+                + $"and {path} {(Directory.Exists(path) ? "is a folder, not the .dll of a program" : "does not exist")}",
             nameof(name));
     }
 
@@ -37,6 +37,27 @@ internal static class ProgramPaths
                let parts = line.Split('|')
                select (FullPathOf(parts[0]), FullPathOf(parts[1]));
     }
+
+    // The host of .NET would refuse these programs too. Here they would fail in the middle of a run, as if they had a defect.
+    private static string? FindProblem(string path)
+    {
+        string settings = Path.ChangeExtension(path, "runtimeconfig.json");
+        if (!HasEntryPoint(path) || !File.Exists(settings))
+        {
+            return HasEntryPoint(path) ? $"is not the output of a build for .NET: it has no {Path.GetFileName(settings)}"
+                : "is not the .dll of a .NET program with an entry point";
+        }
+
+        JsonNode? options = ProgramBuild.ReadJson(settings)?["runtimeOptions"];
+        JsonNode?[] frameworks = [options?["framework"], .. (options?["frameworks"] ?? options?["includedFrameworks"])?.AsArray() ?? []];
+        return frameworks.OfType<JsonNode>().FirstOrDefault(static one => !IsAvailable($"{one["name"]}", $"{one["version"]}")) is { } needed
+            ? $"needs {needed["name"]} {needed["version"]}, but it would run on the .NET and ASP.NET Core {Environment.Version.Major} "
+                + "of the tests"
+            : null;
+    }
+
+    private static bool IsAvailable(string framework, string version) => framework is "Microsoft.NETCore.App" or "Microsoft.AspNetCore.App"
+        && int.TryParse(version.Split('.')[0], out int major) && major <= Environment.Version.Major;
 
     private static bool HasEntryPoint(string path)
     {
