@@ -219,6 +219,17 @@ public sealed class BuiltProgramTests
         Assert.Contains("Never reached: retried.", passed, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_pass_names_the_checks_of_a_program_that_no_run_has_called()
+    {
+        var scenario = new FunctionScenario(
+            "test", static (world, _) => world.AddMachine("worker", new()).Boot(new BuiltProgram("Diary", "job", "open")).Exited, new());
+
+        string passed = new TimedTest(scenario, new() { Seeds = 1, RepeatsInNewProcess = false }, new("test")).Run(time: null);
+
+        Assert.Contains("Never reached: diary-gives-up, diary-has-a-rare-entry.", passed, StringComparison.Ordinal);
+    }
+
     private static async Task<string> AddAsync(string text, CancellationToken token = default)
     {
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };

@@ -19,13 +19,21 @@ internal static class UsedMembers
         MethodBase method, Range range, Func<OperandType, bool> isWanted)
     {
         byte[] code = IfLoadable(method.GetMethodBody)?.GetILAsByteArray()?[range] ?? [];
-        for (int at = 0; at < code.Length;)
+        foreach ((OpCode instruction, int at) in Decode(code))
         {
-            OpCode instruction = Codes[code[at++] == 0xFE ? (short)(0xFE00 | code[at++]) : code[at - 1]];
             bool resolves = instruction.OperandType is OperandType.InlineMethod or OperandType.InlineField or OperandType.InlineType
                 && isWanted(instruction.OperandType);
             yield return (instruction, resolves ? Resolve(method, BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(at))) : null);
+        }
+    }
 
+    /// <summary>The instructions in some IL, each with the offset of its operand.</summary>
+    public static IEnumerable<(OpCode Code, int Operand)> Decode(byte[] code)
+    {
+        for (int at = 0; at < code.Length;)
+        {
+            OpCode instruction = Codes[code[at++] == 0xFE ? (short)(0xFE00 | code[at++]) : code[at - 1]];
+            yield return (instruction, at);
             at += instruction.OperandType switch
             {
                 OperandType.InlineNone => 0,

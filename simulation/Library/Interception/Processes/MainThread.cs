@@ -18,6 +18,7 @@ internal static class MainThread
         process.TimeZone = InterceptedRun.Really(() => ProgramLocale.ZoneOf(variables)) ?? process.TimeZone;
         process.Culture = InterceptedRun.Really(() => ProgramLocale.CultureOf(variables)) ?? process.Culture;
         process.Machine.World.Builds.Add(build.Identity);
+        build.Probes.ToList().ForEach(process.Machine.World.Probes.Declare);
         ProgramRestarts.Of(process.Machine).Watch(process);
         Environment.CurrentDirectory = build.WorkingFolder ?? build.VisibleFolder;
         EnvironmentDetours.Prepare(build.Entry, [build.Entry.Location, .. arguments], variables);

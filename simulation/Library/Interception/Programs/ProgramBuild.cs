@@ -11,6 +11,7 @@ using System.Runtime.Loader;
 using System.Runtime.Versioning;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Programs;
@@ -38,6 +39,7 @@ internal sealed record ProgramBuild
         _properties = [.. properties?.AsObject().Select(static one => KeyValuePair.Create(one.Key, $"{one.Value}")) ?? []];
         byte[] versions = [.. Context.Files.SelectMany(static file => ProgramContext.VersionOf(file).ToByteArray())];
         Identity = new(Path.GetFileName(entry), new Guid(XxHash128.Hash(versions)));
+        Probes = DeclaredProbes.In([entry]);
     }
 
     /// <summary>The folder in which a process sees its build, without a separator at its end.</summary>
@@ -55,6 +57,9 @@ internal sealed record ProgramBuild
 
     /// <summary>Its name in recordings, and a version that covers all of its assemblies.</summary>
     public KeyValuePair<string, Guid> Identity { get; }
+
+    /// <summary>The names in its calls of <c>Check.Sometimes</c> and <c>Check.Reachable</c>.</summary>
+    public IReadOnlyList<string> Probes { get; }
 
     /// <summary>The real folders that appear in <see cref="VisibleFolder"/>, by their paths within it. The first match applies.</summary>
     public (string Path, string RealFolder)[] Mounts { get; }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
+using SimGraph.Checks;
 
 namespace Diary;
 
@@ -47,6 +48,8 @@ internal static class Jobs
 
                 break;
             case "throw":
+                Check.Reachable(job.Length > 1 ? "one-of-two-names" : "the-other-name");
+                Check.Reachable("diary-gives-up");
                 throw new InvalidDataException("the job has failed");
         }
 

@@ -75,8 +75,9 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     public override string Description => "programs as they were built";
 
-    public override IReadOnlyList<string> RequiredProbes =>
-        _probes ??= DeclaredProbes.In(plans.SelectMany(plan => PlanPaths.HostedProgramsOf(Programs.Resolve(plan, CancellationToken.None))));
+    public override IReadOnlyList<string> RequiredProbes => _probes ??= DeclaredProbes.In(
+        plans.SelectMany(plan => PlanPaths.HostedProgramsOf(Programs.Resolve(plan, CancellationToken.None)))
+            .Where(static program => File.Exists(program) && !ProgramKind.IsNative(program)));
 
     public override long RunsForProbes =>
         plans.Any(static plan => plan.IgnoredChecks.Contains(HostedChecks.MissedProbe)) ? long.MaxValue : base.RunsForProbes;
