@@ -39,6 +39,12 @@ public sealed record StopTestOptions<T>
     /// <summary>The other machines that the component needs. Faults affect them too, but their stops are not checked.</summary>
     public IReadOnlyList<StopPeer> Peers { get; init; } = [];
 
+    /// <summary>
+    /// Prepares the world of each plan before the peers and the component start, as in
+    /// <c>world => world.AddAsync(HostedService.PostgreSql("db"))</c>. The machines that it adds are peers too.
+    /// </summary>
+    public Func<World, Task>? Setup { get; init; }
+
     /// <summary>The host name of the component's machine. Default "server".</summary>
     public string Machine { get; init; } = "server";
 
