@@ -11,6 +11,7 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Soak.Nightly.State;
 
@@ -36,7 +37,7 @@ internal sealed partial class TestedBuild
         {
             // The subfolders of the simulator have only copies that depend on the processor.
             string simulator = HashOfFolder(AppContext.BaseDirectory, depth: 0);
-            IEnumerable<string> parts = programs.Select(Path.GetFullPath).Select(Describe);
+            IEnumerable<string> parts = programs.Select(Path.GetFullPath).SelectMany(WithReferenced).Select(Describe);
             Id = ContentCache.KeyOf([], [simulator, system, .. parts])[..IdDigits];
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
@@ -67,6 +68,11 @@ internal sealed partial class TestedBuild
         }
     }
 
+    // A scenario boots a referenced program from that project's own output, of which the tests may have no copy.
+    private static IEnumerable<string> WithReferenced(string program) => ReferencedProjects.In(Path.GetDirectoryName(program)!)
+        .Select(static project => project.Assembly).Where(static one => File.Exists(Path.ChangeExtension(one, "runtimeconfig.json")))
+        .OrderBy(Path.GetFileName, StringComparer.Ordinal).Prepend(program);
+
     private string Describe(string program)
     {
         bool isAssembly = Path.GetExtension(program) is ".dll" or ".exe";
@@ -77,8 +83,9 @@ internal sealed partial class TestedBuild
     private string HashOfFolder(string folder, int depth)
     {
         var search = new EnumerationOptions { RecurseSubdirectories = depth > 0, MaxRecursionDepth = depth };
+        string cache = Path.Join(folder, PatchedFiles.Folder, PatchedFiles.ProgramsFolder) + Path.DirectorySeparatorChar;
         IEnumerable<string> files = Directory.EnumerateFiles(folder, "*", search)
-            .Where(static file => CodeFile.IsMatch(file))
+            .Where(file => CodeFile.IsMatch(file) && !file.StartsWith(cache, StringComparison.Ordinal))
             .Where(static file => FileContent.StampOf(file) is not []);
         IEnumerable<string> lines = files.Select(file => $"{Path.GetRelativePath(folder, file).Replace('\\', '/')} {ContentOf(file)}");
         return ContentCache.KeyOf([], lines.Order(StringComparer.Ordinal));

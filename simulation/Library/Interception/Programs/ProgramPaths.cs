@@ -29,14 +29,7 @@ internal static class ProgramPaths
         one.File == name || Path.GetFileNameWithoutExtension(one.File) == name || Path.GetFileNameWithoutExtension(one.Assembly) == name)
         .Assembly;
 
-    private static IEnumerable<(string File, string Assembly)> Projects()
-    {
-        static string FullPathOf(string path) => Path.GetFullPath(path.Replace('\\', '/'), PatchedRuntime.OutputFolder);
-        string list = Path.Join(PatchedRuntime.OutputFolder, PatchedFiles.Folder, PatchedFiles.Projects);
-        return from line in File.Exists(list) ? File.ReadLines(list) : []
-               let parts = line.Split('|')
-               select (FullPathOf(parts[0]), FullPathOf(parts[1]));
-    }
+    private static IEnumerable<(string File, string Assembly)> Projects() => ReferencedProjects.In(PatchedRuntime.OutputFolder);
 
     // The host of .NET would refuse these programs too. Here they would fail in the middle of a run, as if they had a defect.
     private static string? FindProblem(string path)

@@ -21,12 +21,13 @@ internal sealed class RewrittenCopies
             .SelectMany(static folder => new DirectoryInfo(folder).GetFiles("*.dll"))
             .Select(static file => $"{file.Name} {file.Length} {file.LastWriteTimeUtc.Ticks}").Order(StringComparer.Ordinal);
         string name = $"{Path.GetFileNameWithoutExtension(_entry = entry)}-{StableHash.Of(entry):x16}";
-        Folder = Path.Join(
-            PatchedRuntime.OutputFolder, PatchedFiles.Folder, "programs", name, $"{StableHash.Of(string.Join('\n', stamps)):x16}");
+        Folder = Path.Join(Cache, name, $"{StableHash.Of(string.Join('\n', stamps)):x16}");
     }
 
     /// <summary>Is another folder whenever the build or the patcher has changed.</summary>
     public string Folder { get; }
+
+    private static string Cache => Path.Join(PatchedRuntime.OutputFolder, PatchedFiles.Folder, PatchedFiles.ProgramsFolder);
 
     /// <summary>Returns the path to load in place of an assembly.</summary>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>

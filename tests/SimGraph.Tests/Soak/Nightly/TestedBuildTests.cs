@@ -34,6 +34,22 @@ public sealed class TestedBuildTests : IDisposable
         Assert.Throws<BuildChangedException>(build.RequireUnchanged);
     }
 
+    [Fact]
+    public void A_build_has_the_programs_that_its_tests_reference_and_not_the_copies_that_runs_make()
+    {
+        string tests = Create("tests");
+        Write("tests/simgraph-runtime/projects.txt", "../shop/Shop.csproj|../shop/Shop.dll");
+        Write("shop/Shop.dll", "one");
+        Write("shop/Shop.runtimeconfig.json", "{}");
+        string before = new TestedBuild([tests]).Id;
+
+        Write("tests/simgraph-runtime/programs/Shop-1/2/Shop.dll", "rewritten");
+        Assert.Equal(before, new TestedBuild([tests]).Id);
+
+        Write("shop/Shop.dll", "another");
+        Assert.NotEqual(before, new TestedBuild([tests]).Id);
+    }
+
     [Theory, Slow]
     [InlineData("/a/much/longer/clone/Shop.cs", "text", 1, true)]
     [InlineData("/clone/Other.cs", "text", 1, false)]

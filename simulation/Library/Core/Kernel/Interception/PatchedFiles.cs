@@ -58,6 +58,9 @@ internal static class PatchedFiles
     /// <summary>The file in the folder with a line for each referenced project: its file, <c>|</c> and its assembly.</summary>
     public const string Projects = "projects.txt";
 
+    /// <summary>The subfolder in which runs keep the rewritten assemblies of built programs.</summary>
+    public const string ProgramsFolder = "programs";
+
     /// <summary>The folder, beside the patched core library, with the copy of the patcher that rewrites what a run loads.</summary>
     public const string PatcherFolder = "patcher";
 
