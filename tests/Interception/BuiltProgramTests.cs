@@ -145,6 +145,22 @@ public sealed class BuiltProgramTests
     }
 
     [Fact]
+    public void The_copies_of_a_program_that_is_gone_are_deleted()
+    {
+        static string[] CopiesAfterNewBuild()
+        {
+            using var folder = new TemporaryFolder();
+            File.Copy(OldPath, Path.Join(folder.Path, "Passing.dll"));
+            File.Copy(OldPath, Path.Join(folder.Path, "Diary.dll"));
+            File.WriteAllText(Path.Join(folder.Path, "Passing.runtimeconfig.json"), "{}");
+            _ = new BuiltProgram(Path.Join(folder.Path, "Passing.dll"));
+            return Directory.GetDirectories(Path.Join(AppContext.BaseDirectory, "simgraph-runtime", "programs"), "Passing-*");
+        }
+
+        Assert.NotEqual(Assert.Single(CopiesAfterNewBuild()), Assert.Single(CopiesAfterNewBuild()));
+    }
+
+    [Fact]
     public void A_stop_test_of_a_sound_program_passes() => VerdictOnly.Run(
         10, static () => StopTest.Run(new BuiltProgram("Diary"), new() { Client = static (_, token) => AddAsync("entry", token) }));
 

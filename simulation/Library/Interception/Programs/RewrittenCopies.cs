@@ -1,7 +1,8 @@
 // The build rewrites only the output of the tests. The other assemblies of a program are rewritten when a run first needs them, and kept in
-// that output for later processes. Each path of a program has the copies of one build, so the cache is bounded.
+// that output for later processes. Each path that still has a program keeps the copies of one build, so the cache is bounded.
 
 using System.Collections.Concurrent;
+using System.Text;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel.Interception;
@@ -11,6 +12,9 @@ namespace SimGraph.Simulation.Interception.Programs;
 /// <summary>The rewritten assemblies of one build of a program. Its own folder is only read.</summary>
 internal sealed class RewrittenCopies
 {
+    // The file with the path of the program, beside the folder of its copies.
+    private const string Origin = "origin.txt";
+
     private readonly string _entry;
     private readonly ConcurrentDictionary<string, Lazy<string>> _copies = new(StringComparer.Ordinal);
 
@@ -74,11 +78,18 @@ internal sealed class RewrittenCopies
 
     private void Replace()
     {
-        foreach (DirectoryInfo old in Directory.CreateDirectory(Folder).Parent!.GetDirectories().Where(one => one.FullName != Folder))
+        string own = Directory.CreateDirectory(Folder).Parent!.FullName;
+        Write(Path.Join(own, Origin), Encoding.UTF8.GetBytes(_entry));
+        static bool IsOrphan(string folder) =>
+            ReadIfExists(Path.Join(folder, Origin)) is [_, ..] origin && !File.Exists(Encoding.UTF8.GetString(origin));
+        foreach (string other in Directory.GetDirectories(own).Concat(Directory.GetDirectories(Cache)).Except([Folder]))
         {
             try
             {
-                old.Delete(recursive: true);
+                if (Path.GetDirectoryName(other) == own || IsOrphan(other))
+                {
+                    Directory.Delete(other, recursive: true);
+                }
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
             {
