@@ -142,6 +142,24 @@ public sealed class ComposeTests : IDisposable
     }
 
     [Fact]
+    public void The_password_of_Redis_may_come_from_a_variable()
+    {
+        string file = Write("""
+            services:
+              cache:
+                image: redis
+                command: sh -c 'redis-server --requirepass "$${WORD}"'
+                environment: { WORD: secret }
+            """);
+
+        ServerRuns.Passing(async (world, _) =>
+        {
+            ServiceMachine cache = (await world.AddComposeAsync(file))["cache"];
+            Assert.Equal(("cache:6379,password=secret", "PONG"), (cache.ConnectionString, await cache.QueryAsync("ping")));
+        });
+    }
+
+    [Fact]
     public void A_missing_file_fails_the_run() =>
         Assert.Equal("harness.cannot-run", ServerRuns.Of(static (world, _) => world.AddComposeAsync("missing.yaml")).Violation?.Name);
 

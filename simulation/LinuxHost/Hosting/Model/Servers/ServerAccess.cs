@@ -48,11 +48,17 @@ internal sealed class ServerAccess(HostedService service, string host, IReadOnly
     private string? Password => _kind switch
     {
         PostgreSql => Variable("POSTGRES_PASSWORD"),
-        Redis => ServerCommand.WordsOf(service.Program).SkipWhile(static word => word != "--requirepass").ElementAtOrDefault(1),
+        Redis => RedisPassword,
         MySql => RootPassword ?? Variable("MARIADB_PASSWORD", "MYSQL_PASSWORD"),
         MongoDb => Variable("MONGO_INITDB_ROOT_PASSWORD"),
         _ => Variable("RABBITMQ_DEFAULT_PASS") ?? "guest",
     };
+
+    // A shell is the usual way to take it from a variable.
+    private string? RedisPassword =>
+        ServerCommand.WordsOf(service.Program).SkipWhile(static word => word != "--requirepass").ElementAtOrDefault(1) is var word
+        && word is ['$', .. var name] && ShellWords.ScriptOf([service.Program.Path, .. service.Program.Arguments]) is not null
+            ? Variable(name.Trim('{', '}').Split(':', '?')[0]) : word;
 
     private string? RootPassword => Variable("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD");
 
