@@ -161,6 +161,15 @@ public sealed class BuiltProgramTests
     }
 
     [Fact]
+    public void A_test_that_holds_a_program_is_identified_by_its_name_and_arguments_alone()
+    {
+        static string IdentityOf(string name, params string[] arguments) => ScenarioIdentity.HashOf([new BuiltProgram(name, arguments)]);
+
+        Assert.Equal(ScenarioIdentity.HashOf(["Diary", (string[])["job"]]), IdentityOf("Diary", "job"));
+        Assert.NotEqual(IdentityOf("Diary"), IdentityOf("OldDiary"));
+    }
+
+    [Fact]
     public void A_stop_test_of_a_sound_program_passes() => VerdictOnly.Run(
         10, static () => StopTest.Run(new BuiltProgram("Diary"), new() { Client = static (_, token) => AddAsync("entry", token) }));
 

@@ -16,8 +16,10 @@ namespace SimGraph.Simulation.Testing;
 /// </summary>
 public sealed class BuiltProgram
 {
-    // Null on plain .NET, where every run is refused with a message of its own.
-    private readonly ProgramBuild? _build;
+    // The values in the fields identify a test in another process. Those of a build differ there, and a box hides them.
+    // It is empty on plain .NET, where every run is refused with a message of its own.
+    private readonly StrongBox<ProgramBuild?> _build;
+    private readonly string _name;
     private readonly string[] _arguments;
 
     /// <summary>Finds a program.</summary>
@@ -39,8 +41,9 @@ public sealed class BuiltProgram
         AssemblyLoadContext tests = AssemblyLoadContext.GetLoadContext(caller)!;
         _arguments = [.. arguments ?? throw new ArgumentNullException(nameof(arguments))];
         using IDisposable? unwatched = InterceptedRun.PauseWatchdog();
-        _build = PatchedRuntime.IsLoaded ? InterceptedRun.Really(() => ProgramBuild.Of(ProgramPaths.Find(name), tests)) : null;
-        _build = folders is var (own, working) ? _build! with { VisibleFolder = own, WorkingFolder = working } : _build;
+        ProgramBuild? build = PatchedRuntime.IsLoaded ? InterceptedRun.Really(() => ProgramBuild.Of(ProgramPaths.Find(name), tests)) : null;
+        _build = new(folders is var (own, working) ? build! with { VisibleFolder = own, WorkingFolder = working } : build);
+        _name = name;
     }
 
     /// <summary>Its environment variables, in addition to those of its machine.</summary>
@@ -53,6 +56,6 @@ public sealed class BuiltProgram
     /// <summary>Returns the function that a machine runs. Each process can call it once, also after it has prepared some files.</summary>
     public Func<IPlatform, CancellationToken, Task> ToFunc() => (_, stop) =>
         PatchedRuntime.Current is InterceptedRun run && run.Process is { Build: null } process && process.Machine != run.World.Harness
-            ? MainThread.RunAsync(process, _build!, _arguments, Variables, stop)
-            : throw new InvalidOperationException("a built program needs a process of its own: pass it to Machine.Boot or StopTest.Run");
+            ? MainThread.RunAsync(process, _build.Value!, _arguments, Variables, stop)
+            : throw new InvalidOperationException($"{_name} needs a process of its own: pass it to Machine.Boot or StopTest.Run");
 }
