@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using SimGraph.Hosting;
 using SimGraph.Simulation.Testing;
 using SimGraph.Tests.Simulation;
+using StackExchange.Redis;
 using Xunit;
 
 namespace SimGraph.Tests.Servers;
@@ -19,6 +20,20 @@ public sealed class ServerStopTests
         SimulationFailedException failure = Assert.Throws<SimulationFailedException>(static () => Check(passesToken: false));
 
         Assert.Equal("stop.hangs", failure.Violation?.Name);
+    }
+
+    // The peers of the first plan are down.
+    [Fact]
+    public void A_program_may_give_up_with_the_exception_of_its_client()
+    {
+        ServerRuns.Require();
+        VerdictOnly.Run(3, static () => StopTest.Run(
+            static async (_, stop) =>
+            {
+                await using ConnectionMultiplexer redis = await ConnectionMultiplexer.ConnectAsync("cache");
+                await Task.Delay(Timeout.Infinite, stop);
+            },
+            new() { Setup = static world => world.AddAsync(HostedService.Redis("cache")) }));
     }
 
     private static void Check(bool passesToken)

@@ -15,6 +15,7 @@ using SimGraph.Rules.Protocols.PostgreSql;
 using SimGraph.Rules.Protocols.Redis;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Interception.Hosts;
 using SimGraph.Simulation.Interception.Native;
 using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Interception.Programs;
@@ -163,6 +164,8 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
     }
 
     public Action Begin(MachineFaultKind kind, Machine machine) => Kernel.Faults.Begin(kind, machine);
+
+    public bool Explains(Incarnation process, Exception exception) => CaughtExceptions.Of(process).ExplainsEnd(process, exception);
 
     public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result);
 

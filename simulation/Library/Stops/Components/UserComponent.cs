@@ -221,10 +221,10 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     }
 
     // The stop of an object that has failed may throw anything, for example because the start has left a field null.
-    private bool IsCausedByFault(Exception exception) => lab.IsDisturbed && (
+    private bool IsCausedByFault(Exception exception) => lab.IsOfServer(exception) || (lab.IsDisturbed && (
         _isStopping ? _failure is not null || Failures.IsOfInputOrOutput(exception)
         : _started.Task.IsCompleted ? Failures.IsOfEnvironment(exception)
-        : subject.IsOrdinaryFailure(exception));
+        : subject.IsOrdinaryFailure(exception)));
 
     // A failure is reported when it happens, not when the stop finds it.
     private async Task WatchAsync(string name, Func<Task> work)

@@ -17,6 +17,9 @@ internal interface IInterception
     /// <summary>Begins a fault of system calls, and returns the action that ends it.</summary>
     Action Begin(Faults.MachineFaultKind kind, Machine machine);
 
+    /// <summary>Whether a fault explains an exception of a process, as it would that of a request handler.</summary>
+    bool Explains(Incarnation process, Exception exception);
+
     /// <summary>Adds what only the simulated system knows about a violation.</summary>
     RunResult Explain(RunResult result);
 }
