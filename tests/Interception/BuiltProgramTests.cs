@@ -1,3 +1,4 @@
+using System.Runtime.Loader;
 using SimGraph.Checks;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -66,6 +67,14 @@ public sealed class BuiltProgramTests
         await machine.Boot((_, _) => Task.FromResult(written = File.Exists("/app/log.txt") ? File.ReadAllText("/app/log.txt") : "")).Exited;
         Assert.Equal((code, log), ((await process.Exited).Code, written));
     });
+
+    [Fact]
+    public void A_program_finds_its_own_assemblies_although_a_command_has_entered_the_context_of_the_tests()
+    {
+        using AssemblyLoadContext.ContextualReflectionScope ofCommand = AssemblyLoadContext.Default.EnterContextualReflection();
+
+        Each_program_has_its_own_settings_packages_arguments_and_files();
+    }
 
     [Fact]
     public void A_forgotten_task_is_a_leak_in_a_scenario_too() => Assert.Equal("leak.outlived-stop", Runs.Of(static async (world, _) =>

@@ -9,12 +9,14 @@ internal static class BuildDetours
 {
     private static ProgramBuild? Build => StaticFields.IsInSharedInitializer ? null : InterceptedRun.Current.Process.Build;
 
-    // MVC, and other code that all programs share, loads the assemblies of the program by their names.
+    // MVC, and other code that all programs share, loads the assemblies of the program by their names. A command has entered the
+    // context of the tests, which a program must not inherit.
     [Detour("System.Runtime.Loader.AssemblyLoadContext", "get_CurrentContextualReflectionContext")]
     private static bool GetContext(out AssemblyLoadContext? result)
     {
-        result = Build?.Context is { } own
-            ? InterceptedRun.Really(static () => AssemblyLoadContext.CurrentContextualReflectionContext) ?? own : null;
+        result = Build?.Context is not { } own ? null
+            : InterceptedRun.Really(static () => AssemblyLoadContext.CurrentContextualReflectionContext) is { } entered
+                && entered != own.Tests ? entered : own;
         return result is not null;
     }
 

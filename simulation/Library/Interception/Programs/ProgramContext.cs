@@ -32,6 +32,8 @@ internal sealed class ProgramContext(string entry, RewrittenCopies copies, Assem
         select KeyValuePair.Create(files.Key, files.Last()),
         StringComparer.OrdinalIgnoreCase);
 
+    public AssemblyLoadContext Tests => tests;
+
     /// <summary>The files of its assemblies, except the translations.</summary>
     public string[] Files => field ??=
     [
