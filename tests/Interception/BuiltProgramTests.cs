@@ -1,3 +1,4 @@
+using System.Runtime.Loader;
 using SimGraph.Checks;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -68,6 +69,14 @@ public sealed class BuiltProgramTests
     });
 
     [Fact]
+    public void A_program_finds_its_own_assemblies_although_a_command_has_entered_the_context_of_the_tests()
+    {
+        using AssemblyLoadContext.ContextualReflectionScope ofCommand = AssemblyLoadContext.Default.EnterContextualReflection();
+
+        Each_program_has_its_own_settings_packages_arguments_and_files();
+    }
+
+    [Fact]
     public void A_forgotten_task_is_a_leak_in_a_scenario_too() => Assert.Equal("leak.outlived-stop", Runs.Of(static async (world, _) =>
     {
         Machine server = world.AddMachine("server", new());
@@ -124,8 +133,50 @@ public sealed class BuiltProgramTests
     [InlineData("Dairy", "(Diary, OldDiary, SimGraph.")]
     [InlineData("OrdinaryLibrary", "with an entry point")]
     [InlineData("expected.txt", "with an entry point")]
+    [InlineData(".", "is a folder")]
     public void A_wrong_name_is_refused_with_its_cause(string name, string cause) =>
         Assert.Contains(cause, Assert.Throws<ArgumentException>(() => new BuiltProgram(name)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("Microsoft.NETCore.App", "99.0.0", "needs Microsoft.NETCore.App 99.0.0")]
+    [InlineData("Microsoft.WindowsDesktop.App", "8.0.0", "needs Microsoft.WindowsDesktop.App 8.0.0")]
+    [InlineData(null, null, "has no Diary.runtimeconfig.json")]
+    public void A_program_whose_framework_is_missing_is_refused(string? framework, string? version, string cause)
+    {
+        using var folder = new TemporaryFolder();
+        string program = Path.Join(folder.Path, "Diary.dll");
+        File.Copy(OldPath, program);
+        File.WriteAllText(
+            Path.ChangeExtension(program, framework is null ? "txt" : "runtimeconfig.json"),
+            $$"""{ "runtimeOptions": { "frameworks": [{ "name": "{{framework}}", "version": "{{version}}" }] } }""");
+
+        A_wrong_name_is_refused_with_its_cause(program, cause);
+    }
+
+    [Fact]
+    public void The_copies_of_a_program_that_is_gone_are_deleted()
+    {
+        static string[] CopiesAfterNewBuild()
+        {
+            using var folder = new TemporaryFolder();
+            File.Copy(OldPath, Path.Join(folder.Path, "Passing.dll"));
+            File.Copy(OldPath, Path.Join(folder.Path, "Diary.dll"));
+            File.WriteAllText(Path.Join(folder.Path, "Passing.runtimeconfig.json"), "{}");
+            _ = new BuiltProgram(Path.Join(folder.Path, "Passing.dll"));
+            return Directory.GetDirectories(Path.Join(AppContext.BaseDirectory, "simgraph-runtime", "programs"), "Passing-*");
+        }
+
+        Assert.NotEqual(Assert.Single(CopiesAfterNewBuild()), Assert.Single(CopiesAfterNewBuild()));
+    }
+
+    [Fact]
+    public void A_test_that_holds_a_program_is_identified_by_its_name_and_arguments_alone()
+    {
+        static string IdentityOf(string name, params string[] arguments) => ScenarioIdentity.HashOf([new BuiltProgram(name, arguments)]);
+
+        Assert.Equal(ScenarioIdentity.HashOf(["Diary", (string[])["job"]]), IdentityOf("Diary", "job"));
+        Assert.NotEqual(IdentityOf("Diary"), IdentityOf("OldDiary"));
+    }
 
     [Fact]
     public void A_stop_test_of_a_sound_program_passes() => VerdictOnly.Run(
@@ -200,6 +251,17 @@ public sealed class BuiltProgramTests
         string passed = new TimedTest(scenario, new() { Seeds = 2, RepeatsInNewProcess = false }, new("test")).Run(time: null);
 
         Assert.Contains("Never reached: retried.", passed, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_pass_names_the_checks_of_a_program_that_no_run_has_called()
+    {
+        var scenario = new FunctionScenario(
+            "test", static (world, _) => world.AddMachine("worker", new()).Boot(new BuiltProgram("Diary", "job", "open")).Exited, new());
+
+        string passed = new TimedTest(scenario, new() { Seeds = 1, RepeatsInNewProcess = false }, new("test")).Run(time: null);
+
+        Assert.Contains("Never reached: diary-gives-up, diary-has-a-rare-entry.", passed, StringComparison.Ordinal);
     }
 
     private static async Task<string> AddAsync(string text, CancellationToken token = default)

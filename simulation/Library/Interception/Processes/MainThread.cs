@@ -15,11 +15,14 @@ internal static class MainThread
         CancellationToken stop)
     {
         process.Build = build;
+        process.TimeZone = InterceptedRun.Really(() => ProgramLocale.ZoneOf(variables)) ?? process.TimeZone;
+        process.Culture = InterceptedRun.Really(() => ProgramLocale.CultureOf(variables)) ?? process.Culture;
         process.Machine.World.Builds.Add(build.Identity);
+        build.Probes.ToList().ForEach(process.Machine.World.Probes.Declare);
         ProgramRestarts.Of(process.Machine).Watch(process);
-        Environment.CurrentDirectory = ProgramBuild.VisibleFolder;
+        Environment.CurrentDirectory = build.WorkingFolder ?? build.VisibleFolder;
         EnvironmentDetours.Prepare(build.Entry, [build.Entry.Location, .. arguments], variables);
-        build.Settings.ToList().ForEach(static one => AppContext.SetData(one.Key, one.Value));
+        InterceptedRun.Really(build.ListSettings).ToList().ForEach(static one => AppContext.SetData(one.Key, one.Value));
 
         SignalDetours.Signals signals = process.Part<SignalDetours.Signals>();
         using CancellationTokenRegistration terminating = stop.Register(() =>

@@ -2,10 +2,10 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Posix;
-using SimGraph.Posix.Files;
 using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Hosting.Services;
@@ -16,6 +16,9 @@ namespace SimGraph.Hosting.Services;
 internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, IReadOnlyList<KeyValuePair<string, Guid>> Builds)
 {
     private const string ProgramFolder = "/app";
+
+    /// <summary>Has the time zone and the culture that a Compose file has chosen.</summary>
+    public RunCalendar Calendar { get; private init; } = new();
 
     public static PreparedServices Of(ILibraryRun run, HostedService[] services)
     {
@@ -28,7 +31,7 @@ internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, I
     }
 
     public static PreparedServices OfCompose(ILibraryRun run, string[] files, Dictionary<string, string> variables) =>
-        OutsideRun.Once((files, variables), () =>
+        OutsideRun.Once((files, variables, OutsideRun.Call(() => Array.ConvertAll(files, FileContent.StampOf))), () =>
         {
             HostedSystem system = SystemReader.ReadForScenario(
                 files, name => variables.GetValueOrDefault(name) ?? Environment.GetEnvironmentVariable(name));
@@ -43,7 +46,8 @@ internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, I
                     Environment = service.Program.Environment.UnionBy(system.Environment, static one => one.Key).ToDictionary(),
                 },
             };
-            return Prepare(run, new HostedSystem([.. system.Services.Select(OfScenario)], string.Empty));
+            return Prepare(run, new HostedSystem([.. system.Services.Select(OfScenario)], string.Empty))
+                with { Calendar = new RunCalendar().In(system.TimeZone, system.Culture) };
         });
 
     private static PreparedServices Prepare(ILibraryRun run, HostedSystem system)
@@ -67,15 +71,11 @@ internal sealed record PreparedServices(IReadOnlyList<HostedService> Services, I
             [.. servers.Select(static server => KeyValuePair.Create(server, Guid.Empty))]);
     }
 
-    // A built program always has the same folder, so its volumes move with it.
-    private static HostedService InProgramFolder(HostedService service) => service with
+    // The folder of a built program hides the real files at its place, so it cannot be the root.
+    private static HostedService InProgramFolder(HostedService service)
     {
-        ImageFolder = ProgramFolder,
-        WorkingFolder = ProgramFolder,
-        Volumes =
-        [
-            .. service.Volumes.Select(volume => service.ImageFolder != "/" && MachineFiles.IsWithin(volume.Target, service.ImageFolder)
-                ? volume with { Target = ProgramFolder + volume.Target[service.ImageFolder.Length..] } : volume),
-        ],
-    };
+        string own = service.ImageFolder == "/" ? ProgramFolder : service.ImageFolder;
+        bool startsThere = service.WorkingFolder is null || service.WorkingFolder == service.ImageFolder;
+        return service with { ImageFolder = own, WorkingFolder = startsThere ? own : service.WorkingFolder };
+    }
 }
