@@ -11,17 +11,22 @@ internal static class LostFolders
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
-    /// <summary>A cluster grows from one node, whose options name no other. That node then gets an empty disk.</summary>
+    /// <summary>
+    /// A cluster grows from one node, whose options name no other. That node then gets an empty disk while it cannot hear the others. The
+    /// operator needs time to find the only node among those that are off, and later to find the next leader.
+    /// </summary>
     public static ClusterPlan OfFounder(ClusterPlan drawn, Func<string, int, int> draw) => Quiet(drawn) with
     {
         Nodes = 1,
         Spares = 2,
+        SafetyTime = Second * 26,
+        Faults = [new(Second * 15, MachineFaultKind.CutOff, FaultTarget.Leader, Ordinal: 0, Second * 10, Amount: 0)],
         Operator = new()
         {
             Changes =
             [
                 new(TimeSpan.Zero, ChangeKind.Grow, 0), new(TimeSpan.Zero, ChangeKind.Grow, 0),
-                new(Second * 2, draw("lost-folders.keeps-address", 3) == 1 ? ChangeKind.ReplaceDisk : ChangeKind.MoveToNewDisk, 0),
+                new(Second * 16, draw("lost-folders.keeps-address", 3) == 1 ? ChangeKind.ReplaceDisk : ChangeKind.MoveToNewDisk, 0),
             ],
         },
     };
