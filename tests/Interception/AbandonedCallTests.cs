@@ -12,23 +12,25 @@ public sealed class AbandonedCallTests
 {
     [Theory]
     [InlineData("cache", null)]
-    [InlineData("mistake", "unhandled.NullReferenceException")]
+    [InlineData("unexplained", "unhandled.InvalidDataException")]
     [InlineData("user", "unhandled.HttpRequestException")]
     public void A_fault_excuses_only_the_task_of_a_package(string caller, string? expected)
     {
-        async Task<string> FetchAsync()
+        // Fails before its first wait, as a query does whose connection is already broken.
+        async ValueTask<string> FetchAsync()
         {
-            using var http = new HttpClient();
-            await Task.Delay(200);
-            return (caller == "mistake" ? null : await http.GetStringAsync("http://store/"))!.Trim();
+            await Task.CompletedTask;
+            throw caller == "unexplained" ? new InvalidDataException() : new HttpRequestException("connection lost");
         }
 
         async Task HandleAsync(HybridCache cache)
         {
-            using var patience = new CancellationTokenSource(100);
-            _ = caller == "user" ? FetchAsync() : null;
-            await Record.ExceptionAsync(async () => await cache.GetOrCreateAsync(
-                "key", async _ => caller == "user" ? "value" : await FetchAsync(), cancellationToken: patience.Token));
+            using var patience = new CancellationTokenSource();
+            _ = caller == "user" ? FetchAsync().AsTask() : null;
+            ValueTask<string> value = cache.GetOrCreateAsync(
+                "key", _ => caller == "user" ? new("value") : FetchAsync(), cancellationToken: patience.Token);
+            patience.Cancel();
+            await Record.ExceptionAsync(value.AsTask);
         }
 
         RunResult result = new World(new WorldOptions { TracksTasks = true }).Run(async (world, _) =>

@@ -154,6 +154,7 @@ public sealed class BuiltProgramTests
     }
 
     [Fact]
+    [LinuxOnly("Windows cannot delete an assembly that is loaded")]
     public void The_copies_of_a_program_that_is_gone_are_deleted()
     {
         static string[] CopiesAfterNewBuild()
