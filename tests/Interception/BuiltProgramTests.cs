@@ -87,6 +87,17 @@ public sealed class BuiltProgramTests
     }).Violation?.Name);
 
     [Fact]
+    public void A_function_that_only_a_package_awaits_ends_with_the_process() => Runs.Passing(static async (world, _) =>
+    {
+        Machine server = world.AddMachine("server", new());
+        server.Boot(new BuiltProgram("Diary"));
+        await Task.Delay(1000);
+        using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(1) };
+        await Assert.ThrowsAsync<TaskCanceledException>(() => http.GetAsync("http://server/slow"));
+        await server.StopAsync(Limit);
+    });
+
+    [Fact]
     public void An_exit_code_is_a_failure() => Assert.Contains(
         "the exit code 3",
         Runs.Of(static (world, _) => world.AddMachine("worker", new()).Boot(new BuiltProgram("Diary", "job", "fail")).Exited)
@@ -110,16 +121,18 @@ public sealed class BuiltProgramTests
     }
 
     [Theory]
-    [InlineData(0, null)]
-    [InlineData(1000, "unhandled.IndexOutOfRangeException")]
-    public void Random_faults_restart_a_program_that_gives_up_at_its_start_unless_that_is_a_mistake(int reads, string? violation)
+    [InlineData("Needs", 0, null)]
+    [InlineData("Needs", 1000, "unhandled.IndexOutOfRangeException")]
+    [InlineData("Guesses", 0, null)]
+    public void Random_faults_restart_a_program_that_gives_up_at_its_start_unless_that_is_a_mistake(
+        string setting, int reads, string? violation)
     {
         RunResult result = Runs.Of(async (world, harness) =>
         {
             Machine peer = world.AddMachine("peer", new()), server = world.AddMachine("server", new());
             peer.Boot(new BuiltProgram("Diary"));
             peer.Crash();
-            server.Boot(new BuiltProgram("Diary", "--Needs=http://peer/about", $"--Reads={reads}"));
+            server.Boot(new BuiltProgram("Diary", $"--{setting}=http://peer/about", $"--Reads={reads}"));
             await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(2), [server], new() { Kinds = [MachineFaultKind.ClockDrift] });
             peer.Restart();
             await Task.Delay(10_000);

@@ -130,6 +130,42 @@ public sealed class SwallowedExceptionTests
         Assert.Equal(expected, result.Violation?.Name);
     }
 
+    [Theory]
+    [InlineData("call", true, null)]
+    [InlineData("cancellation", true, null)]
+    [InlineData("call", false, "unhandled.HttpRequestException")]
+    [InlineData("call without a fault", true, "unhandled.HttpRequestException")]
+    [InlineData("own", true, "unhandled.InvalidOperationException")]
+    public void A_fault_explains_a_failed_service_only_during_the_stop(string failure, bool isInStop, string? expected)
+    {
+        async Task ExecuteAsync(CancellationToken stop)
+        {
+            await Task.Delay(isInStop ? Timeout.Infinite : 10, stop).ContinueWith(static _ => { }, TaskScheduler.Default);
+            throw failure.StartsWith("call", StringComparison.Ordinal) ? new HttpRequestException("connection lost")
+                : failure == "own" ? new InvalidOperationException() : new OperationCanceledException("cancelled", new TimeoutException());
+        }
+
+        RunResult result = new World(new WorldOptions()).Run(async (world, _) =>
+        {
+            Machine server = world.AddMachine("server", new());
+            if (failure != "call without a fault")
+            {
+                world.CountFault("network.reset");
+            }
+
+            server.Boot((_, stop) =>
+            {
+                HostApplicationBuilder builder = Host.CreateApplicationBuilder();
+                builder.Services.AddHostedService(_ => new Service(ExecuteAsync));
+                return builder.Build().RunAsync(stop);
+            });
+            await Task.Delay(100);
+            await server.StopAsync(TimeSpan.FromSeconds(60));
+        });
+
+        Assert.Equal(expected, result.Violation?.Name);
+    }
+
     private static void Break() => throw new InvalidOperationException("broken");
 
     [MethodImpl(MethodImplOptions.NoInlining)]

@@ -24,7 +24,8 @@ public sealed partial class Incarnation
         failure is null || (failure is OperationCanceledException && StopRequest.IsCancellationRequested);
 
     /// <summary>Whether a fault explains the exception. None explains a failed assertion, or a mistake such as a null reference.</summary>
-    internal bool IsExcused(Exception exception) => MayFail && !IsDefect(exception) && !IsMisuse(exception.GetBaseException());
+    internal bool IsExcused(Exception exception) =>
+        (MayFail && !IsDefect(exception) && !IsMisuse(exception.GetBaseException())) || Services.HasFailedInStop(exception);
 
     // .NET itself has rejected a call, as when an error handler releases a semaphore twice. A store that has closed itself after an
     // error rightly refuses further calls. A store's own exception seems to come from .NET if it was put into a task.

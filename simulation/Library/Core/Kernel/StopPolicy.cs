@@ -7,7 +7,8 @@
 // 3. Work of a package is a violation if it can still act after those continuations. The user cannot add an await to it, so it
 //    may also end with an exception, as an accept does whose socket the stop has closed.
 // 4. A timer that runs no code of the user or of a package, a connection in a pool, and what belongs to the process, may stay.
-// 5. A built program that a scenario stops is a real process, so only the work of the user counts. A StopTest of it applies all rules.
+// 5. A built program that a scenario stops is a real process, so only work that the user could have awaited counts. A StopTest of it
+//    applies all rules.
 //
 // LeftoverOwners classifies the work, and StopCheck reports it. A strict machine promises more: nothing at all is left at the very moment
 // at which its stop returns.

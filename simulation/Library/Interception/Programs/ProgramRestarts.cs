@@ -36,7 +36,7 @@ internal sealed class ProgramRestarts
         (Incarnation ending, Machine machine) = (process.Incarnation, process.Machine);
         bool isAllowed = process.HasListened ? failure is not null && machine.Supervision.HasFlag(Supervision.ByPolicy)
             : machine.Supervision != Supervision.None && (failure is not null || _server == process.Build);
-        if (!isAllowed || _inRow == RestartsInRowMax || !CaughtExceptions.Of(ending).ExplainsEnd(ending, failure))
+        if (!isAllowed || _inRow == RestartsInRowMax || !CaughtExceptions.Of(ending).ExplainsEnd(ending, failure, !process.HasListened))
         {
             return false;
         }
