@@ -13,7 +13,9 @@ internal static class ProgrammingErrors
     public static bool IsConflict(Exception exception) => SqlClassOf(exception) == "40";
 
     // With these classes of SQLSTATE, the SQL standard blames the statement: its data, a constraint, a conflict, or its syntax.
-    public static bool IsRejectedStatement(Exception exception) => SqlClassOf(exception) is "22" or "23" or "40" or "42";
+    // PostgreSQL also uses them when it ends a whole session, for example after an error of its disk.
+    public static bool IsRejectedStatement(Exception exception) => SqlClassOf(exception) is "22" or "23" or "40" or "42"
+        && Members.Read(exception, "InvariantSeverity") is not "FATAL";
 
     private static string? SqlClassOf(Exception exception) => Members.Is(exception, "System.Data.Common.DbException")
         && Members.Read(exception, "SqlState") is string { Length: > 2 } state ? state[..2] : null;

@@ -19,6 +19,10 @@ public sealed class ClientCauseTests
     public void An_impaired_server_explains_the_errors_of_its_client_but_no_wrong_statement(string state, Type client, bool isExplained) =>
         Assert.Equal(isExplained, IsExplained(new(new ServerException(state), default, Trail.Empty) { Clients = [(client, _crash)] }));
 
+    [Fact]
+    public void The_end_of_a_session_blames_no_statement() => Assert.True(IsExplained(
+        new(new ServerException("22023", "FATAL"), default, Trail.Empty) { Clients = [(typeof(ClientCauseTests), _crash)] }));
+
     [Theory]
     [InlineData(1, true)]
     [InlineData(3, false)]
@@ -28,8 +32,10 @@ public sealed class ClientCauseTests
     private static bool IsExplained(ExceptionOrigin origin) =>
         new ExceptionCauses([origin], static _ => false).Of(origin.Exception) is not null;
 
-    private sealed class ServerException(string state) : DbException
+    private sealed class ServerException(string state, string severity = "ERROR") : DbException
     {
+        public string InvariantSeverity => severity;
+
         public override string SqlState => state;
     }
 }
