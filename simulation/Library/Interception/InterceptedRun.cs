@@ -167,6 +167,9 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
 
     public bool Explains(Incarnation process, Exception exception) => CaughtExceptions.Of(process).ExplainsEnd(process, exception);
 
+    public bool IsDelayed(Incarnation process, TimeSpan since) =>
+        Posix.Faults.FaultTrail.OfWait(Kernel.Causes.Of(process.Machine), since) is not null;
+
     public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result);
 
     /// <summary>Returns the part of the run that has this type. If it is disposable, it is disposed when the run is over.</summary>

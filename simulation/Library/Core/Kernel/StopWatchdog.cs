@@ -39,9 +39,11 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
         {
             _world.Scheduler.Schedule(this, Math.Max(remaining, TimeSpan.TicksPerSecond));
         }
-        else if (_process.IsNative)
+        else if (_process.IsNative || (_process is { IsBuilt: true, Machine.Supervision: not Supervision.None }
+            && _world.Interceptor!.IsDelayed(_process, _world.Now - _timeout)))
         {
-            // As in a container engine. The timeouts of a database server are no finding about its clients.
+            // As in a container engine. The timeouts of a database server are no finding about its clients, and neither is the wait of
+            // a supervised program for a peer that another fault has cut off. A StopTest reports such a wait.
             _process.Machine.Crash();
         }
         else

@@ -30,6 +30,16 @@ if (app.Configuration.GetValue<TimeSpan?>("Drains") is { } drain)
     app.Lifetime.ApplicationStopped.Register(() => Thread.Sleep(drain));
 }
 
+if (app.Configuration["Tells"] is { } told)
+{
+    app.Lifetime.ApplicationStopped.Register(() =>
+    {
+        using var http = new HttpClient();
+        using var request = new HttpRequestMessage(HttpMethod.Get, told);
+        http.Send(request).Dispose();
+    });
+}
+
 app.MapStaticAssets();
 app.MapControllers();
 app.MapGet("/folders", static () => $"{AppContext.BaseDirectory} {Environment.CurrentDirectory} {File.Exists("/Diary/Diary.dll")}");

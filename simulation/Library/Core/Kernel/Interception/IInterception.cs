@@ -20,6 +20,9 @@ internal interface IInterception
     /// <summary>Whether a fault explains an exception of a process, as it would that of a request handler.</summary>
     bool Explains(Incarnation process, Exception exception);
 
+    /// <summary>Whether a fault has held up a call of the process since a given time.</summary>
+    bool IsDelayed(Incarnation process, TimeSpan since);
+
     /// <summary>Adds what only the simulated system knows about a violation.</summary>
     RunResult Explain(RunResult result);
 }
