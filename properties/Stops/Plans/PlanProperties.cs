@@ -25,7 +25,7 @@ public sealed class PlanProperties
     private static readonly PlanSubject[] Subjects =
     [
         new(
-            new ClusterScenario(), 40, "script.Crash", "script.PowerLoss", "script.Stop", "raft.leader-elected",
+            new ClusterScenario(), 80, "script.Crash", "script.PowerLoss", "script.Stop", "raft.leader-elected",
             "raft.suffix-truncated", "repl.snapshot-installed", "session.duplicate-request", "wal.tail-cut"),
         new(
             new FanoutScenario(), 40, "crash", "wipe", "fanout.gap-found", "fanout.state-installed", "fanout.source-changed",
