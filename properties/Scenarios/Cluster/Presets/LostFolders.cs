@@ -12,8 +12,8 @@ internal static class LostFolders
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// A cluster grows from one node, whose options name no other. That node then gets an empty disk while it cannot hear the others. The
-    /// operator needs time to find the only node among those that are off, and later to find the next leader.
+    /// A cluster starts as one node without configured peers, and grows to three. That node then loses its disk during a partition. The
+    /// times leave room for the operator's connections to time out on nodes that are off or partitioned.
     /// </summary>
     public static ClusterPlan OfFounder(ClusterPlan drawn, Func<string, int, int> draw) => Quiet(drawn) with
     {

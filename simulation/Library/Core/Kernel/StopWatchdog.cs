@@ -43,7 +43,7 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
             && _world.Interceptor!.IsDelayed(_process, _world.Now - _timeout)))
         {
             // As in a container engine. The timeouts of a database server are no finding about its clients, and neither is the wait of
-            // a supervised program for a peer that another fault has cut off. A StopTest reports such a wait.
+            // a supervised program for a peer that another fault has cut off. Only a run with servers traces such waits.
             _process.Machine.Crash();
         }
         else

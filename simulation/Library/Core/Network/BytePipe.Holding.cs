@@ -1,7 +1,7 @@
 namespace SimGraph.Simulation.Network;
 
 /// <content>
-/// Holds messages for the scenario. Each gets an arrival of its own that no run reaches, so that all later flights queue behind it.
+/// Holds messages for the scenario. A held message gets a delivery time that no run reaches, so all later data queues behind it.
 /// </content>
 internal sealed partial class BytePipe
 {

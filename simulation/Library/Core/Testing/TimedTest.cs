@@ -15,7 +15,7 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>Runs the campaign of a test within its budget, and reports its findings: the worst in full, and the others briefly.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, TestName test)
 {
-    /// <summary>The default budget, in <see cref="RunDigest.Work"/>. The scenarios of the guide need about five seconds for it.</summary>
+    /// <summary>The default budget, in <see cref="RunDigest.Work"/>. With real servers, it takes minutes.</summary>
     private const long WorkOfSeeds = 2_000_000;
 
     private const long WorkOfSchedules = 50 * WorkOfSeeds;
