@@ -55,7 +55,8 @@ public sealed class BuiltProgram
 
     /// <summary>Returns the function that a machine runs. Each process can call it once, also after it has prepared some files.</summary>
     public Func<IPlatform, CancellationToken, Task> ToFunc() => (_, stop) =>
-        PatchedRuntime.Current is InterceptedRun run && run.Process is { Build: null } process && process.Machine != run.World.Harness
+        PatchedRuntime.Current is InterceptedRun run && run.Process is { Build: null } or { Incarnation.Watch: not null }
+            && run.Process is var process && process.Machine != run.World.Harness
             ? MainThread.RunAsync(process, _build.Value!, _arguments, Variables, stop)
             : throw new InvalidOperationException($"{_name} needs a process of its own: pass it to Machine.Boot or StopTest.Run");
 }

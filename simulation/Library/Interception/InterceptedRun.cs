@@ -8,6 +8,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using SimGraph.Posix;
+using SimGraph.Posix.Faults;
 using SimGraph.Rules.Protocols.Amqp;
 using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Protocols.MySql;
@@ -46,6 +47,8 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
     private InterceptedRun(World world)
     {
         World = world;
+        world.Trace.Observer = Causes = new RunCauses(world) { MarksExits = true };
+        Caught = new CaughtExceptions(this);
         Baton = new Baton(this);
         Waits = new ThreadWaits(this);
         (Preemptions, Stalls) = (new Preemptions(this), new Stalls(this));
@@ -58,6 +61,10 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
     public nint[] Detours => AllDetours;
 
     public World World { get; }
+
+    public RunCauses Causes { get; }
+
+    public CaughtExceptions Caught { get; }
 
     public Baton Baton { get; }
 
@@ -85,19 +92,15 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
     /// <summary>The step on which random numbers depend. The removal of a preemption must not change those of all later steps.</summary>
     public long Turn => World.Scheduler.Turn - Stalls.Resumptions;
 
-    public SharedKernel Kernel => _kernel ??= new(World, static () => { }) { Writers = null };
+    public SharedKernel Kernel => _kernel ??= new(World, static () => { }) { Writers = null, Causes = Causes };
 
     /// <summary>The process whose code is running. A call outside every process belongs to the scenario.</summary>
-    public SimulatedProcess Process
-    {
-        get
-        {
-            Incarnation running = World.RunningProcess ?? _harness!;
-            return (SimulatedProcess)(running.Intercepted ??= new SimulatedProcess(this, running));
-        }
-    }
+    public SimulatedProcess Process => ProcessOf(World.RunningProcess ?? _harness!);
 
     public MachineProgram Caller => Process.Program;
+
+    public SimulatedProcess ProcessOf(Incarnation process) =>
+        (SimulatedProcess)(process.Intercepted ??= new SimulatedProcess(this, process));
 
     public string? FindProject(string project) => ProgramPaths.FindProject(project);
 
@@ -165,10 +168,14 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
 
     public Action Begin(MachineFaultKind kind, Machine machine) => Kernel.Faults.Begin(kind, machine);
 
-    public bool Explains(Incarnation process, Exception exception) => CaughtExceptions.Of(process).ExplainsEnd(process, exception);
+    public void NoteThrown(Incarnation process, Exception exception) => Caught.OnThrown(process, exception);
 
-    public bool IsDelayed(Incarnation process, TimeSpan since) =>
-        Posix.Faults.FaultTrail.OfWait(Kernel.Causes.Of(process.Machine), since) is not null;
+    public bool Explains(Incarnation process, Exception exception) => ProcessOf(process).Trails.CauseOf(exception) is not null;
+
+    public bool IsDisturbed(Incarnation process, TimeSpan within) =>
+        FaultTrail.OfWait(ProcessOf(process).Trails.Causes, World.Now - within) is not null;
+
+    public Task RecoverAsync() => Part<LastingErrors>().WaitAsync(this);
 
     public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result);
 

@@ -22,7 +22,7 @@ internal sealed class SharedKernel(World world, Action healed)
 
     public LoopbackRefusals Refusals { get; } = new();
 
-    public RunCauses Causes { get; } = new(world);
+    public RunCauses Causes { get; init; } = new(world);
 
     /// <summary>Wakes the calls that a fault has blocked.</summary>
     public Action Healed { get; set; } = healed;

@@ -25,7 +25,7 @@ internal abstract class StopComponent
     /// <summary>The name of the task that starts it, in reports.</summary>
     public virtual string StartName => "start";
 
-    /// <summary>Says which of its methods has thrown because of the fault; null if none has. Then only its tasks must end.</summary>
+    /// <summary>Says which of its methods has thrown because of the fault; null if none has. Then only its work must end.</summary>
     public virtual string? Failure => null;
 
     /// <summary>True if its start or its stop has thrown, so that its tasks may live until <see cref="CloseAsync"/> has returned.</summary>

@@ -7,12 +7,15 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Leaks;
 
 namespace SimGraph.Simulation.Stops;
 
 /// <summary>Stops one component as planned.</summary>
 internal sealed class StopRun
 {
+    public const int StepsMax = 5_000_000;
+
     private readonly StopSubject _subject;
     private readonly StopLab _lab;
     private readonly IPlatform _platform;
@@ -34,9 +37,12 @@ internal sealed class StopRun
     public static RunResult Run(StopSubject subject, StopPlan plan, ScenarioRequest? request = null)
     {
         WorldOptions options = request?.ToWorldOptions() ?? new WorldOptions { Seed = (ulong)plan.Seed };
-        return new World(options with { VirtualTimeMax = subject.TimeMax, StepsMax = 5_000_000 }).Run(async (world, harness) =>
+        Growth growth = subject.FindGrowth();
+        Growth OfMachine(Machine machine) => machine.Name == subject.MachineName ? growth : Growth.Unknown;
+        options = options with { VirtualTimeMax = subject.TimeMax, StepsMax = StepsMax, Growth = OfMachine };
+        return new World(options).Run(async (world, harness) =>
         {
-            var lab = new StopLab(world, harness, subject, plan);
+            var lab = new StopLab(world, harness, subject, plan) { Growth = growth };
             Machine machine = lab.AddMachine(subject.MachineName);
             await subject.PrepareAsync(lab);
             Incarnation process = machine.Boot((platform, _) => new StopRun(subject, lab, platform).UseAsync());
@@ -222,7 +228,9 @@ internal sealed class StopRun
             using (_leftovers.BeginCall())
             {
                 using Alarm? hang = _subject.IsStrict ? null : _leftovers.FailAfter(
-                    StopLab.Patience, "stop.start-hangs", "the start does not return (set Run for a method that runs until the stop)");
+                    StopLab.Patience, "stop.start-hangs", _lab.IsDisturbed
+                        ? "the start does not return, although its token has been cancelled"
+                        : "the start does not return (set Run for a method that runs until the stop)");
                 await _component.StartAsync(StopLab.Uncancelled);
             }
 
@@ -253,10 +261,15 @@ internal sealed class StopRun
         using (_leftovers.FailAfter(_subject.Bound + StopLab.Patience, "stop.call-pending", StopCallers.PendingText))
         {
             await starting;
-            await _component.CloseAsync();
+            using (_leftovers.BeginCall())
+            {
+                await _component.CloseAsync();
+            }
+
             await _callers.WaitForPendingAsync();
         }
 
+        _leftovers.CheckRetainer(_subject.Name);
         string when = _component.Failure ?? $"{_component.StopName} and all pending calls have returned";
         if (await _leftovers.CheckAfterUnwindingAsync(when) || _component.Failure is not null)
         {

@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Leaks;
 
 namespace SimGraph.Simulation.Stops;
 
@@ -57,6 +58,9 @@ internal abstract class StopSubject
 
     /// <summary>Whether a failure of the disk explains a fatal error or a failed start of a strict component.</summary>
     public virtual bool IsCausedByDisk(Exception? exception) => false;
+
+    /// <summary>Returns what several starts and stops leave in one process. Call it outside a run.</summary>
+    public virtual Growth FindGrowth() => Growth.Unknown;
 
     /// <summary>Checks what a strict component has left on its disk.</summary>
     public virtual Task AuditDiskAsync(StopLab lab, IPlatform platform) => Task.CompletedTask;

@@ -27,9 +27,8 @@ public sealed record StopTestOptions<T>
 
     /// <summary>
     /// Makes one call in the component's process. Up to three tasks repeat it until the stop returns. The token is never cancelled, so the
-    /// stop must end the call. It may throw an <see cref="IOException"/>, an exception of HTTP or of a socket, a
-    /// <see cref="TimeoutException"/>, an <see cref="OperationCanceledException"/>, an <see cref="InvalidOperationException"/>, or an
-    /// exception of the component's assembly.
+    /// stop must end the call. It may report a failed call such as a timeout, a refusal of the component, or what the fault or the stop
+    /// has caused.
     /// </summary>
     public Func<T, CancellationToken, Task>? Call { get; init; }
 

@@ -7,6 +7,7 @@ using SimGraph.Rules.Outcomes;
 using SimGraph.Rules.Rows;
 using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel.Exceptions;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Regression.Executions;

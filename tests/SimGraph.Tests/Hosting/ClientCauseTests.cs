@@ -1,5 +1,5 @@
 using System.Data.Common;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+using SimGraph.Posix.Causes;
 using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;

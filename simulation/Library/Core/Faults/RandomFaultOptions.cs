@@ -42,6 +42,13 @@ public sealed record RandomFaultOptions
         }
     }
 
+    /// <summary>
+    /// Returns a number that changes whenever the system does its work, such as a count of acknowledged writes. If it stalls while most of
+    /// the machines are healthy and connected, the faults stay as they are, and the run fails after a minute without progress. The clients
+    /// must keep working while the faults last. By default no progress is demanded.
+    /// </summary>
+    public Func<long>? Progress { get; init; }
+
     internal bool HasDefaultKinds => ReferenceEquals(Kinds, Defaults);
 
     // The others need a call in progress, several steps, a second build or the help of the scenario.

@@ -3,18 +3,22 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Simulation.Faults;
 
 /// <summary>Random machine faults, for scenarios without their own plan.</summary>
 public static class RandomFaults
 {
+    private static readonly TimeSpan ProgressTimeout = TimeSpan.FromSeconds(60);
+
     /// <summary>
     /// For the given time, the machines repeatedly crash, lose power, stop, pause, are cut off or get their messages late, and restart from
     /// their disks. Some runs have resets, lost responses, failures of DNS or wrong clocks.
     /// The disk of a machine that has written files also fills up, stalls or fails, and a program that then ends is restarted.
     /// Faults strike at random moments, and at events such as a flush. Most last up to 3 seconds, and some up to half of the time. Then
-    /// everything heals, and all the machines are running. If the scenario is a function, a failure is shrunk to the faults that it needs.
+    /// everything heals, and all the machines are running. The call returns when their errors have ceased, and fails the run if those go
+    /// on for two minutes. If the scenario is a function, a failure is shrunk to the faults that it needs.
     /// </summary>
     /// <param name="world">The run's world.</param>
     /// <param name="harness">The scenario's own platform.</param>
@@ -54,19 +58,34 @@ public static class RandomFaults
                 SweptKinds = [.. RandomMachineFaults.Kinds.Intersect(options.Kinds)],
                 Player = player,
             }.Start();
-            await harness.Clock.DelayAsync(duration, CancellationToken.None);
+            Task end = harness.Clock.DelayAsync(duration, CancellationToken.None);
+            await (options.Progress is { } progress ? WatchAsync(world, harness, machines, progress, end) : end);
 
             // A stop that has begun gets its whole time.
             await faults.StopAsync(stopLimit);
         }
 
         player.HealAll();
+        await (world.Interceptor?.RecoverAsync() ?? Task.CompletedTask);
         if (options.Kinds.All(FaultKinds.IsOfDisk))
         {
             world.CountPremise(
                 machines.Any(static machine => machine.Disk.Changes > 0),
                 "no machine has written a file, so no fault of a disk could strike");
         }
+    }
+
+    // Any other machine may be a client, whose links the faults also cut.
+    private static Task WatchAsync(World world, IPlatform harness, IReadOnlyList<Machine> machines, Func<long> progress, Task end)
+    {
+        var check = new ProgressCheck(world, harness.Clock, ProgressTimeout, () => Health.Describe(world, machines));
+        bool HasMajority() =>
+            world.AllMachines.Except(machines).All(other => !other.IsOn || Health.HasMajority(other, machines));
+        check.Add(new("liveness.no-progress", $"its {nameof(RandomFaultOptions.Progress)} has not changed", progress, HasMajority)
+        {
+            HoldAfter = TimeSpan.FromSeconds(1),
+        });
+        return check.WatchAsync(end);
     }
 
     private sealed record Restarted(IReadOnlyList<Machine> Machines) : IFaultyMachines

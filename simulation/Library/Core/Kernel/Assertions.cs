@@ -9,6 +9,8 @@ internal static class Assertions
         "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.", "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
     ];
 
-    public static bool IsFailure(Exception exception) =>
-        Array.Exists(Libraries, library => exception.GetType().ToString().StartsWith(library, StringComparison.Ordinal));
+    public static bool IsFailure(Exception exception) => IsOfLibrary(exception.GetType());
+
+    public static bool IsOfLibrary(Type? type) =>
+        Array.Exists(Libraries, library => $"{type}".StartsWith(library, StringComparison.Ordinal));
 }

@@ -7,7 +7,7 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>Captures the user's frames of the current stack, omitting the simulator and the base library.</summary>
 internal static class CallSites
 {
-    private const int FramesMax = 12, FramesOfPackageMax = 3;
+    private const int FramesMax = 12, FramesOfPackageMax = 3, LinesMax = 3;
 
     /// <summary>
     /// Returns one line per frame, innermost first, from the caller's caller to the async method that has resumed. Of a package, it has
@@ -23,8 +23,11 @@ internal static class CallSites
         return string.Join('\n', frames.Where(frame => Fits(frame.GetMethod()!.Module.Assembly)).Take(FramesMax).Select(TextOf));
     }
 
-    /// <summary>Returns the method with which the current step has begun. It is never inlined, so every process agrees.</summary>
-    public static MethodBase? Outermost() => OwnFramesOf(new StackTrace()).LastOrDefault()?.GetMethod();
+    /// <summary>
+    /// Returns the methods of the user and of packages in the current step, innermost first. The last is never inlined, so every process
+    /// agrees on it.
+    /// </summary>
+    public static MethodBase[] OwnMethods() => [.. OwnFramesOf(new StackTrace()).Select(static frame => frame.GetMethod()!)];
 
     /// <summary>Returns the innermost frame of the user's code in an exception, or else of a package; null if it has neither.</summary>
     public static CodeFrame? ThrowerOf(Exception exception) =>
@@ -35,6 +38,16 @@ internal static class CallSites
             .Select(static frame =>
                 new CodeFrame(NameOf(frame.GetMethod()!), SourceLines.Of(frame.GetMethod()!, frame.GetILOffset())?.ToString()))
             .FirstOrDefault();
+
+    /// <summary>Returns the first lines of the user's code that an exception has passed; null without symbols.</summary>
+    public static string? LinesOf(Exception exception) => string.Join(" from ", new StackTrace(exception).GetFrames()
+        .Where(static frame => frame.GetMethod() is { } method && CodeOwners.IsOfUser(method))
+        .Select(static frame => SourceLines.Of(frame.GetMethod()!, frame.GetILOffset())).OfType<SourceLines.Line>()
+        .Distinct().Take(LinesMax)) is [_, ..] lines ? lines : null;
+
+    /// <summary>Returns the methods that an exception has passed, from its thrower to the one that has last caught it.</summary>
+    public static IEnumerable<MethodBase> MethodsOf(Exception exception) =>
+        new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
 
     /// <summary>Whether a type is the user's or that of a package: neither .NET nor the simulator.</summary>
     public static bool IsOwn(Type? type) => type?.FullName is { } name && !DotNetCode.Includes(type.Assembly)

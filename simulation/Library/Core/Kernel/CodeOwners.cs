@@ -14,6 +14,9 @@ internal static class CodeOwners
     /// <summary>The work of SimGraph.Runtime counts as that of its user. So does code whose origin is not known.</summary>
     public static bool IsOfUser(Assembly assembly) => !DotNetCode.Includes(assembly) && Known.GetValue(assembly, Find).Value;
 
+    /// <summary>Unlike its assembly, a method of the simulator never is.</summary>
+    public static bool IsOfUser(MethodBase method) => CallSites.IsOwn(method.DeclaringType) && IsOfUser(method.Module.Assembly);
+
     private static StrongBox<bool> Find(Assembly assembly)
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);

@@ -1,6 +1,5 @@
-using System.ComponentModel;
-using System.Threading.Channels;
-using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel.Exceptions;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -23,22 +22,19 @@ public sealed partial class Incarnation
     internal bool IsCleanEnd(Exception? failure) =>
         failure is null || (failure is OperationCanceledException && StopRequest.IsCancellationRequested);
 
-    /// <summary>Whether a fault explains the exception. None explains a failed assertion, or a mistake such as a null reference.</summary>
-    internal bool IsExcused(Exception exception) =>
-        (MayFail && !IsDefect(exception) && !IsMisuse(exception.GetBaseException())) || Services.HasFailedInStop(exception);
+    /// <summary>Whether a fault or a stop has reached the work that has created an exception. Only an intercepted run knows.</summary>
+    internal bool IsExplained(Exception exception) => World.Interceptor?.Explains(this, exception) is true;
 
-    // .NET itself has rejected a call, as when an error handler releases a semaphore twice. A store that has closed itself after an
-    // error rightly refuses further calls. A store's own exception seems to come from .NET if it was put into a task.
-    private static bool IsMisuse(Exception cause) => cause.TargetSite is { } thrower && DotNetCode.Includes(thrower.Module.Assembly)
-        && DotNetCode.Includes(cause.GetType().Assembly)
-        && cause is not (IOException or UnauthorizedAccessException or OperationCanceledException or TimeoutException
-            or ObjectDisposedException or ChannelClosedException or Win32Exception);
+    /// <summary>
+    /// Whether it may end with an exception: after an error of its disk, or because a fault has failed the stop that was requested.
+    /// </summary>
+    internal bool IsExcused(Exception exception) => (MayFail && !IsDefect(exception)) || (StopRequest.IsCancellationRequested
+        && IsExplained(exception) && World.Interceptor!.IsDisturbed(this, TaskScope.DefaultStopLimit));
 
-    internal static bool IsDefect(Exception? exception) => exception switch
+    /// <summary>Whether an exception is a failed assertion, or a mistake such as a null reference. No fault excuses that.</summary>
+    internal static bool IsDefect(Exception exception)
     {
-        null => false,
-        AggregateException all => all.InnerExceptions.Any(IsDefect),
-        _ => exception is InvariantViolationException || Assertions.IsFailure(exception)
-            || UncaughtMistakes.MistakeIn(exception) is not null || IsDefect(exception.InnerException),
-    };
+        using Interception.PatchedRuntime.Scope real = Interception.PatchedRuntime.Use(null);
+        return ProgrammingErrors.HasFailedCheck(exception) || Misuse.Flatten(exception).Any(Misuse.Is);
+    }
 }

@@ -86,7 +86,7 @@ internal sealed class Ledger
         entry.Next!.Previous = entry.Previous;
         entry.Previous = null;
         (entry.Body, entry.Task) = (null, null);
-        (entry.Timer, entry.DescribeState, entry.FindThread) = (null, null, null);
+        (entry.Timer, entry.DescribeState, entry.FindThread, entry.IsIdle) = (null, null, null, null);
         entry.Stopping = CancellationToken.None;
         entry.Next = _free;
         _free = entry;

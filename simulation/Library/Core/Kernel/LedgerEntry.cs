@@ -25,11 +25,15 @@ internal sealed partial class LedgerEntry
     /// <summary>Returns the text that follows its name, such as the line at which a thread waits now.</summary>
     internal Func<string>? DescribeState { get; set; }
 
-    /// <summary>For a thread, returns its outermost method that is not of .NET, and the objects through which code may keep it.</summary>
-    internal Func<(MethodBase? Code, object?[] Parts)>? FindThread { get; set; }
+    /// <summary>Returns whether it does nothing now, like a database connection without a transaction. Null if it always counts.</summary>
+    internal Func<bool>? IsIdle { get; set; }
+
+    /// <summary>For a thread, returns its own methods, outermost last, and the objects through which code may keep it.</summary>
+    internal Func<(MethodBase[] Code, object?[] Parts)>? FindThread { get; set; }
 
     /// <summary>Names a connection, a listener or a file without what differs between runs, such as an ephemeral port.</summary>
     internal string StableName => Kind == LedgerKind.FileHandle ? $"file *{ViolationSignature.WithoutNumbers(Path.GetExtension(Name))}"
+        : Kind == LedgerKind.Watcher ? $"watcher{DescribeState!()}"
         : ChosenPort.Replace(DescribeState?.Invoke().Trim() ?? $"{Kind} {Name}", "N");
 
     [GeneratedRegex(@"\b(?:3[2-9]|[4-6][0-9])[0-9]{3}\b")]

@@ -23,4 +23,7 @@ internal enum LedgerKind
 
     /// <summary>A thread that the code has started, or a task that blocks its thread.</summary>
     Thread,
+
+    /// <summary>A watcher of files that raises events.</summary>
+    Watcher,
 }

@@ -10,7 +10,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>A simulated machine. Used on the run's thread only.</summary>
-public sealed class Machine
+public sealed partial class Machine
 {
     private readonly Dictionary<string, ulong> _taskInstances = new(StringComparer.Ordinal);
     private readonly List<ReadyItem> _held = [];
@@ -111,25 +111,14 @@ public sealed class Machine
     public Incarnation Boot(Func<IPlatform, CancellationToken, Task> program)
     {
         ArgumentNullException.ThrowIfNull(program);
-        if (IsOn)
+        if (Process is { Exited.IsCompleted: false })
         {
             throw new InvalidOperationException($"machine {Name} is on already");
         }
 
-        Program = program;
-        var process = new Incarnation(this, ++Boots, _taskInstances);
-        Process = process;
-        if (!World.Options.HostsPrograms && this != World.Harness)
-        {
-            process.Rules = new StandingRules(this);
-        }
-
-        World.Trace.Emit(TraceKind.Boot, this, Boots);
-        foreach (MachineDevice device in World.DevicesOf(this))
-        {
-            device.ProcessStarted(process);
-        }
-
+        (Program, Boots) = (program, Boots + 1);
+        Process?.Renew();
+        Incarnation process = Process ?? StartProcess();
         var platform = new SimulatedPlatform(process);
         SimulatedTask main = process.CreateTask("main", process.StopRequest.Token);
         LedgerEntry entry = process.Ledger.Add(LedgerKind.Task, "main");
@@ -274,10 +263,6 @@ public sealed class Machine
         }
     }
 
-    /// <summary>Ends a hosted program, or one that calls for its exit. The kernel closes any handles left open, as after a crash.</summary>
-    internal void ExitHosted(Exception? failure) =>
-        EndProcess(new ProcessExit(failure is null ? ProcessExitKind.Returned : ProcessExitKind.Failed, failure), TraceKind.Exit);
-
     internal void Hold(in ReadyItem item) => _held.Add(item);
 
     internal ulong NextOrdinal(ChoiceSite site)
@@ -294,49 +279,6 @@ public sealed class Machine
     internal void Fail(ViolationClass violationClass, string name, string message) =>
         World.Fail(new Violation(violationClass, name, message) { Machine = Name });
 
-    /// <summary>Exits the process when its main task has ended.</summary>
-    internal void MainEnded(Incarnation process, Exception? failure)
-    {
-        if (!process.IsAlive)
-        {
-            return;
-        }
-
-        if (process.IsCleanEnd(failure))
-        {
-            GracefulExit.Check(process, () => EndProcess(new ProcessExit(ProcessExitKind.Returned), TraceKind.Exit));
-            if (this == World.Harness)
-            {
-                World.Scheduler.Halt();
-            }
-
-            return;
-        }
-
-        EndWithFailure(failure!);
-    }
-
-    /// <summary>Ends the process after an exception outside its main task, unless its own handler accepts that.</summary>
-    internal void Abort(Exception failure)
-    {
-        if (Process?.Handlers?.Handles(failure) is not true)
-        {
-            EndWithFailure(failure);
-        }
-    }
-
-    /// <summary>Ends the process with a failure, which is a violation unless the scenario expects it.</summary>
-    internal void EndWithFailure(Exception failure)
-    {
-        if (!ExpectsFailure(failure) && Process?.IsExcused(failure) is not true && Process?.GivesUp?.Invoke(failure) is not true)
-        {
-            World.Fail(Violation.OfUnhandled(failure, Name, "failed").WithSubject($"the program of {Name}"));
-        }
-
-        (World.Violation is null ? Process?.Handlers : null)?.RaiseUnhandled(failure);
-        EndProcess(new ProcessExit(ProcessExitKind.Failed, failure), TraceKind.Abort);
-    }
-
     /// <summary>Checks that a stop would cancel a disk or network call that is starting. The token is not cancelled yet.</summary>
     /// <param name="call">The operation, for the message.</param>
     /// <param name="target">The target of the operation, for the message.</param>
@@ -347,26 +289,6 @@ public sealed class Machine
             && (!cancellationToken.CanBeCanceled || task.Stopping.IsCancellationRequested))
         {
             World.ReportMissingStopToken(task, $"{call} {target}");
-        }
-    }
-
-    private void EndProcess(ProcessExit exit, TraceKind kind)
-    {
-        if (Process is not { } process)
-        {
-            return;
-        }
-
-        World.Trace.Emit(kind, this, process.Number, text: exit.Failure?.Message);
-        Process = null;
-        EndPause();
-        _held.Clear();
-        bool hasCode = exit is { Kind: ProcessExitKind.Returned } or { Failure: ProcessExitException };
-        process.End(exit with { Code = hasCode ? process.Handlers?.ExitCode : null });
-        World.Tasks?.Release(process);
-        foreach (MachineDevice device in World.DevicesOf(this))
-        {
-            device.ProcessEnded(process, exit);
         }
     }
 

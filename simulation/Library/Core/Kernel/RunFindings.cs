@@ -8,18 +8,22 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>Names, orders and accepts the violations of one run.</summary>
 internal sealed class RunFindings(Action<string, long> count)
 {
-    private const string AcceptedPrefix = "accepted: ", HarmlessPrefix = "no leak: ";
+    private const string AcceptedPrefix = "accepted: ", HarmlessPrefix = "no leak: ", UnawaitedPrefix = "failed and kept: ";
 
     private readonly List<string> _accepted = [];
 
     public bool AcceptsAny => _accepted.Count > 0;
 
-    /// <summary>A leak has the name of its work. Another finding has that of its check, and of the method that has thrown.</summary>
+    /// <summary>
+    /// A leak has the name of its work. Another finding has that of its check, and of the method that has thrown or hangs. A failed
+    /// assertion also has its lines.
+    /// </summary>
     public static string NameOf(Violation violation) => violation switch
     {
         { Leak: { } work, Detail: StopPolicy.CancelledWork } => NameOfCancelled(work),
         { Leak: { } work } => work,
-        _ => $"{ViolationSignature.Of(violation)}{(violation.Thrower is { } frame ? $" in {frame.Method}" : null)}",
+        _ => $"{ViolationSignature.Of(violation)}{(violation.Thrower is { } frame ? $" in {frame.Method}" : null)}"
+            + (violation.Place is { } lines ? $" at {lines}" : null),
     };
 
     /// <summary>This name does not accept the same work if it continues.</summary>
@@ -46,8 +50,11 @@ internal sealed class RunFindings(Action<string, long> count)
 
         return Sentence("Accepted", AcceptedPrefix, static count => count > 0)
             + Sentence("Accepted, but never found", AcceptedPrefix, static count => count == 0)
-            + Sentence("Alive after a stop, but no leak", HarmlessPrefix, static _ => true);
+            + Sentence("Alive after a stop, but no leak", HarmlessPrefix, static _ => true)
+            + Sentence("Failed, and not awaited by the end of the run", UnawaitedPrefix, static _ => true);
     }
+
+    public static bool IsOfHarmless(string counter) => counter.StartsWith(HarmlessPrefix, StringComparison.Ordinal);
 
     /// <exception cref="ArgumentException">A name is blank, or would match every finding.</exception>
     public static void Validate(IEnumerable<string> names)
@@ -81,7 +88,11 @@ internal sealed class RunFindings(Action<string, long> count)
         return match is not null;
     }
 
-    public bool Accepts(Violation violation) => AcceptsAny && CanBeAccepted(violation) && Accepts(NameOf(violation));
+    /// <summary>A name without lines survives edits, and accepts all assertions of its method.</summary>
+    public bool Accepts(Violation violation) =>
+        AcceptsAny && CanBeAccepted(violation) && (Accepts(NameOf(violation)) || Accepts(NameOf(violation with { Place = null })));
+
+    public void CountUnawaited(string task) => count(UnawaitedPrefix + task, 1);
 
     public void CountHarmless(string name, string reason) => count($"{HarmlessPrefix}{name} ({reason})", 1);
 }

@@ -36,5 +36,9 @@ internal static class RuntimeMembers
     /// <summary>Reads a field that only some kinds of objects have; null for the others.</summary>
     public static object? Read(object? owner, string field) => FindField(owner?.GetType(), field)?.GetValue(owner);
 
+    /// <summary>The same for a public property.</summary>
+    public static object? ReadProperty(object owner, string name) =>
+        Array.Find(owner.GetType().GetProperties(), property => property.Name == name)?.GetValue(owner);
+
     private static MissingMemberException Gap(string member) => new($".NET {Environment.Version} lacks {member}, which SimGraph needs");
 }

@@ -12,6 +12,8 @@ internal abstract class ScheduledEvent
 
     internal long Cause { get; set; }
 
+    internal object? Trail { get; set; }
+
     /// <summary>The ticks with which it was scheduled.</summary>
     internal long Delay { get; set; }
 

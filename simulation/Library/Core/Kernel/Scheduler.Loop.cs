@@ -140,7 +140,7 @@ internal sealed partial class Scheduler
         CountStep(task);
         Invariants?.NoteStep(in item);
         Current = task;
-        CurrentCause = item.Cause;
+        (CurrentCause, Trail) = (item.Cause, item.Trail);
         SynchronizationContext.SetSynchronizationContext(task);
         try
         {
@@ -217,7 +217,7 @@ internal sealed partial class Scheduler
         NowTicks = Math.Max(NowTicks, _events.NextDue);
         ScheduledEvent next = _firing = _events.Take();
         EventsFired++;
-        CurrentCause = next.Cause;
+        (CurrentCause, Trail) = (next.Cause, next.Trail);
         SynchronizationContext.SetSynchronizationContext(_world.EventContext);
         try
         {

@@ -19,7 +19,6 @@ internal sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolO
         Incarnation = incarnation;
         Path = path;
         Number = incarnation.World.Scheduler.NextTaskNumber();
-        FirstTurn = incarnation.World.Scheduler.Turn;
         ScheduleKey = StableHash.Combine(StableHash.Of(path), instance);
         SetWaitNotificationRequired();
     }
@@ -35,14 +34,8 @@ internal sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolO
     /// <summary>The task's index in creation order: small, and the same in identical runs.</summary>
     internal int Number { get; }
 
-    /// <summary>The <see cref="Scheduler.Turn"/> in which it was created.</summary>
-    internal long FirstTurn { get; }
-
     /// <summary>Whether it serves a request of ASP.NET Core.</summary>
     internal bool IsRequest { get; set; }
-
-    /// <summary>The turn of the latest call that a fault has failed, in this task or in one that has woken it.</summary>
-    internal long FailedCallTurn { get; set; } = -1;
 
     internal ulong ScheduleKey { get; }
 
@@ -95,14 +88,11 @@ internal sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolO
 
     internal void CountStep(long now) => Steps = (Steps.Count + 1, Steps.Count == 0 ? now : Steps.FirstAt, now);
 
-    internal void WakeBy(SimulatedTask? waker) => FailedCallTurn = Math.Max(FailedCallTurn, waker?.FailedCallTurn ?? -1);
-
     /// <summary>Makes this the running task, within the current step, until the result is disposed.</summary>
     internal Interruption Enter()
     {
         Scheduler scheduler = Incarnation.World.Scheduler;
         var outer = new Interruption(scheduler, scheduler.Current, Current);
-        WakeBy(scheduler.Current);
         scheduler.Current = this;
         SetSynchronizationContext(this);
         return outer;

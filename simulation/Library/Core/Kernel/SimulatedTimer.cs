@@ -153,6 +153,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
         _entry.Timer = this;
         _armedAt = _process.World.Scheduler.NowTicks;
         _process.Register(this);
+        _process.Watch?.Note(Source, () => _entry is not null);
         _process.World.Scheduler.Schedule(this, _process.Machine.Clock.ToWorldTicks(due.Ticks));
     }
 

@@ -43,7 +43,8 @@ internal sealed class StepInvariants(World world)
         }
     }
 
-    public void Check()
+    /// <param name="isLast">Whether the scenario has just returned. It may then have disposed what an invariant reads.</param>
+    public void Check(bool isLast = false)
     {
         if (world.Violation is not null || world.IsUnwinding || !world.Harness.IsOn)
         {
@@ -56,7 +57,7 @@ internal sealed class StepInvariants(World world)
         {
             if (!_entries[i].IsReported)
             {
-                Check(_entries[i], process);
+                Check(_entries[i], process, isLast);
             }
         }
 
@@ -83,10 +84,15 @@ internal sealed class StepInvariants(World world)
         return $"invariant.{string.Join('-', entry.Name.Split(separators, StringSplitOptions.RemoveEmptyEntries))}";
     }
 
-    private void Check(Entry entry, Incarnation? process)
+    private void Check(Entry entry, Incarnation? process, bool isLast)
     {
         (uint, int) work = world.Scheduler.QueuedWork;
         (bool holds, Exception? failure) = Evaluate(entry);
+        if (isLast && failure is ObjectDisposedException)
+        {
+            return;
+        }
+
         entry.IsBroken = !holds && !_hasWaited;
         if (world.Scheduler.QueuedWork != work)
         {

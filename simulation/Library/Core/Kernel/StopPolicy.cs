@@ -6,16 +6,14 @@
 //    accepts it. Other cancelled work may end within those continuations, such as the loser of a Task.WhenAny.
 // 3. Work of a package is a violation if it can still act after those continuations. The user cannot add an await to it, so it
 //    may also end with an exception, as an accept does whose socket the stop has closed.
-// 4. A timer that runs no code of the user or of a package, a connection in a pool, and what belongs to the process, may stay.
+// 4. A timer that runs no code of the user or of a package may stay. So may what belongs to the process, which GrowthWatch finds.
 // 5. A built program that a scenario stops is a real process, so only work that the user could have awaited counts. A StopTest of it
 //    applies all rules.
 //
 // LeftoverOwners classifies the work, and StopCheck reports it. A strict machine promises more: nothing at all is left at the very moment
 // at which its stop returns.
 
-using System.Diagnostics;
 using SimGraph.Runtime.Tasks;
-using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel;
@@ -32,10 +30,14 @@ internal sealed class StopPolicy(Incarnation process)
     /// <summary>The shortest virtual time. It passes only when no continuation is queued.</summary>
     public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
 
+    /// <summary>The names of the methods that stop an object, the most usual first.</summary>
+    public static readonly string[] StopNames = ["StopAsync", "Stop", "ShutdownAsync", "Shutdown", "CloseAsync", "Close"];
+
     private HashSet<Task>? _background;
     private HashSet<Exception>? _earlierFailures;
 
-    public static bool MayStay(LedgerEntry entry) => entry.Timer is { IsAbandoned: true } || entry.BelongsToProcess;
+    public static bool MayStay(LedgerEntry entry) =>
+        entry.Timer is { IsAbandoned: true } || entry.BelongsToProcess || entry.IsIdle?.Invoke() is true;
 
     // The methods of the platform may report their end through another task.
     public static bool IsUnawaited(WaitingMethod method) =>
@@ -49,16 +51,9 @@ internal sealed class StopPolicy(Incarnation process)
             [.. process.AsyncMethods.Unobserved().Select(static one => one.Exception), .. process.World.Tasks?.Unobserved.Suspects ?? []];
     }
 
-    /// <summary>Whether an exception that nothing has observed is only how a stop or a disposal has ended a task of a package.</summary>
-    public bool IsEndOfPackage(Exception exception)
-    {
-        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        return process.Calls is { } calls && !Incarnation.IsDefect(exception)
-            && (exception is ObjectDisposedException || _earlierFailures?.Contains(exception) is false)
-            && !new StackTrace(exception).GetFrames().Any(static frame => frame.GetMethod() is { } method
-                && CallSites.IsOwn(method.DeclaringType) && CodeOwners.IsOfUser(method.Module.Assembly))
-            && !calls.IsOfUser(exception);
-    }
+    /// <summary>Whether a stop or a disposal has reached the task that has failed, and which nothing has observed.</summary>
+    public bool HasEnded(Exception exception) => !Incarnation.IsDefect(exception)
+        && (exception is ObjectDisposedException || _earlierFailures?.Contains(exception) is false);
 
     public bool WasInBackground(WaitingMethod method) => _background!.Contains(method.Task);
 

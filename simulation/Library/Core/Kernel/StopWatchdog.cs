@@ -40,17 +40,18 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
             _world.Scheduler.Schedule(this, Math.Max(remaining, TimeSpan.TicksPerSecond));
         }
         else if (_process.IsNative || (_process is { IsBuilt: true, Machine.Supervision: not Supervision.None }
-            && _world.Interceptor!.IsDelayed(_process, _world.Now - _timeout)))
+            && _world.Interceptor!.IsDisturbed(_process, _timeout)))
         {
             // As in a container engine. The timeouts of a database server are no finding about its clients, and neither is the wait of
-            // a supervised program for a peer that another fault has cut off. Only a run with servers traces such waits.
+            // a supervised program for a peer that another fault has cut off.
             _process.Machine.Crash();
         }
         else
         {
             string machine = _process.Machine.Name;
             string statement = $"did not stop within {timeout.TotalSeconds:0.###} virtual seconds";
-            _world.Fail(new Violation(ViolationClass.Leak, "leak.stop-too-slow", statement) { Machine = machine }
+            CodeFrame? place = Leaks.HangPlace.Of(_process, static task => task.Path is "main" or "thread");
+            _world.Fail(new Violation(ViolationClass.Leak, "leak.stop-too-slow", statement) { Machine = machine, Thrower = place }
                 .WithSubject(machine).With(SectionKind.Tasks, $"alive: {GracefulExit.DescribeAlive(_process)}"));
         }
     }

@@ -10,7 +10,6 @@ using System.Net.WebSockets;
 using System.Reflection;
 using System.Reflection.Emit;
 using SimGraph.Runtime.Network;
-using SimGraph.Simulation.Kernel.Interception;
 
 #pragma warning disable RS0030 // Only the types of exceptions are used.
 
@@ -23,24 +22,6 @@ internal static class SwallowedExceptions
     public static bool MayCount(Exception? exception) => exception is null || (MayCount(exception.InnerException)
         && exception is not (OperationCanceledException or ThreadInterruptedException or TimeoutException or NetworkException
             or HttpRequestException or HttpIOException or WebSocketException));
-
-    /// <summary>Fails the run if an exception that is being thrown has been swallowed when the step is over.</summary>
-    public static void Watch(Incarnation process, Exception exception)
-    {
-        if (!process.World.IsIntercepted || !MayCount(exception))
-        {
-            return;
-        }
-
-        process.World.Scheduler.AtEndOfStep += () =>
-        {
-            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-            if (process.IsAlive && SourceOf(exception) is { } source)
-            {
-                process.World.ReportCaught(process, source, exception);
-            }
-        };
-    }
 
     /// <summary>Returns the method of the program that .NET has called, or null. Call it after the exception has been caught.</summary>
     public static string? SourceOf(Exception exception)

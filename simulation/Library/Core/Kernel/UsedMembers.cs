@@ -27,6 +27,15 @@ internal static class UsedMembers
         }
     }
 
+    /// <summary>Whether a method jumps backwards.</summary>
+    public static bool HasLoop(MethodBase method) => (IfLoadable(method.GetMethodBody)?.GetILAsByteArray() ?? []) is var code
+        && Decode(code).Any(one => one.Code.OperandType switch
+        {
+            OperandType.ShortInlineBrTarget => (sbyte)code[one.Operand] < 0,
+            OperandType.InlineBrTarget => BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(one.Operand)) < 0,
+            _ => false,
+        });
+
     /// <summary>The instructions in some IL, each with the offset of its operand.</summary>
     public static IEnumerable<(OpCode Code, int Operand)> Decode(byte[] code)
     {

@@ -44,6 +44,9 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
     /// <summary>The innermost frame of the user's code in the exception, or else of a package. It is not recorded.</summary>
     internal CodeFrame? Thrower { get; init; }
 
+    /// <summary>The lines of the user's code that have led to a failed check, innermost first. It is not recorded.</summary>
+    internal string? Place { get; init; }
+
     /// <summary>What distinguishes this defect from others that fail the same check. See <see cref="ViolationSignature"/>.</summary>
     internal string? Detail { get; init; }
 
@@ -95,7 +98,11 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
         this with { Sections = [.. Sections.Where(section => !kinds.Contains(section.Kind))] };
 
     internal Violation WithException(Exception exception) =>
-        WithException(exception.GetType().ToString(), exception.ToString()) with { Thrower = CallSites.ThrowerOf(exception) };
+        WithException(exception.GetType().ToString(), exception.ToString()) with
+        {
+            Thrower = CallSites.ThrowerOf(exception),
+            Place = Class == ViolationClass.Safety || Assertions.IsFailure(exception) ? CallSites.LinesOf(exception) : null,
+        };
 
     /// <summary>Sets the exception's type, and the frames from a stack as .NET prints it. The message stays unchanged.</summary>
     internal Violation WithException(string? type, string? stack) =>

@@ -9,6 +9,9 @@ public sealed partial class World
 {
     private RunResult? _result;
     private bool _hasReachedBreak;
+    private int _addedDays;
+
+    private TimeSpan TimeMax => Options.VirtualTimeMax + TimeSpan.FromDays(_addedDays);
 
     internal StepWatchdog? Watchdog { get; private set; }
 
@@ -108,7 +111,7 @@ public sealed partial class World
         long stepsMax = Math.Min(Options.StepsMax, Options.StopAtStep);
         if (Options.BreakAtStep < stepsMax)
         {
-            SchedulerEnd end = Scheduler.Run(Options.BreakAtStep, Options.VirtualTimeMax.Ticks);
+            SchedulerEnd end = RunUntil(Options.BreakAtStep);
             if (end != SchedulerEnd.StepLimit)
             {
                 return end;
@@ -123,7 +126,24 @@ public sealed partial class World
             }
         }
 
-        return Scheduler.Run(stepsMax, Options.VirtualTimeMax.Ticks);
+        return RunUntil(stepsMax);
+    }
+
+    // The default limit ends a run that is busy without an end. A long wait that costs little, or that the scenario has chosen, is none.
+    private SchedulerEnd RunUntil(long stepsMax)
+    {
+        const int EventsOfIdleRun = 100_000, DaysMax = 730;
+        bool WaitsLong() => Scheduler.EventsFired < EventsOfIdleRun
+            || Harness.Process?.Ledger.Snapshot().Any(static entry => entry.Timer?.Delay >= TimeSpan.TicksPerHour) is true;
+
+        SchedulerEnd end;
+        while ((end = Scheduler.Run(stepsMax, TimeMax.Ticks)) == SchedulerEnd.TimeLimit
+            && !Options.HasOwnTimeMax && !Options.HostsPrograms && _addedDays < DaysMax && WaitsLong())
+        {
+            _addedDays++;
+        }
+
+        return end;
     }
 
     private void Conclude(SchedulerEnd end, string? assertion)
@@ -151,7 +171,7 @@ public sealed partial class World
                 ReportNoEnd("liveness.deadlock", subject: null, "nothing is ready and no timer is set, but the scenario has not ended");
                 break;
             case SchedulerEnd.TimeLimit:
-                ReportNoEnd("liveness.time-limit", "the run", $"exceeded {Options.VirtualTimeMax} of virtual time");
+                ReportNoEnd("liveness.time-limit", "the run", $"exceeded {TimeMax} of virtual time");
                 break;
             case SchedulerEnd.StepLimit when Options.StopAtStep > Options.StepsMax:
                 ReportNoEnd("liveness.step-limit", "the run", $"exceeded {Options.StepsMax} steps");

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
@@ -31,31 +30,24 @@ public sealed partial class World
     /// <summary>Reports the exception of a task that nothing has awaited, unless the scenario expects it.</summary>
     internal void ReportUnobserved(SimulatedTask owner, Exception exception)
     {
-        Machine machine = owner.Incarnation.Machine;
-        if (!machine.ExpectsTaskFailure(exception) && !owner.Incarnation.IsExcused(exception)
-            && !owner.Incarnation.StopPolicy.IsEndOfPackage(exception) && !IsFailedCallOfPackage(owner.Incarnation, exception))
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        (Incarnation process, Machine machine) = (owner.Incarnation, owner.Incarnation.Machine);
+
+        // The user cannot await the task of a package, such as a cache's fetch that all its callers have left.
+        bool isExcused = process.IsExcused(exception)
+            || (!FailedTasks.IsOfUser(process, exception) && (process.IsExplained(exception) || process.StopPolicy.HasEnded(exception)));
+        if (!isExcused && !machine.ExpectsTaskFailure(exception))
         {
             FailUnlessAccepted(
                 Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));
         }
     }
 
-    // A package may finish a call that all its callers have left, as a cache does with a shared fetch. The user cannot await that task. The
-    // outermost frame shows whose task it is.
-    private bool IsFailedCallOfPackage(Incarnation process, Exception exception)
-    {
-        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        return Tasks?.IsExplained?.Invoke(process, exception) is true && process.Calls?.IsOfUser(exception) is false
-            && new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()?.Module.Assembly)
-                .LastOrDefault(static one => one is not null && one != typeof(Task).Assembly) is { } owner && !CodeOwners.IsOfUser(owner);
-    }
-
-    /// <summary>Reports an exception that a framework has caught, unless the scenario expects it.</summary>
+    /// <summary>Reports an exception that something has caught and that nothing excuses, unless the scenario expects it.</summary>
     internal void ReportCaught(Incarnation process, string source, Exception exception)
     {
         Machine machine = process.Machine;
-        if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception))
-            && !process.IsExcused(exception))
+        if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception)))
         {
             FailUnlessAccepted(Violation.OfUnhandled(exception, machine.Name, $"{source} on {machine.Name} failed"));
         }
@@ -152,7 +144,10 @@ public sealed partial class World
 
     private void ReportNoEnd(string name, string? subject, string statement)
     {
-        Violation violation = new Violation(ViolationClass.Liveness, name, statement).With(SectionKind.Tasks, DescribeAlive());
+        CodeFrame? place = Tasks is null ? null : Machines.Append(Harness).Select(static machine => machine.Process).OfType<Incarnation>()
+            .Select(static process => Leaks.HangPlace.Of(process, static _ => true)).FirstOrDefault(static one => one is not null);
+        Violation violation = new Violation(ViolationClass.Liveness, name, statement) { Thrower = place }
+            .With(SectionKind.Tasks, DescribeAlive());
         Fail(subject is null ? violation : violation.WithSubject(subject));
     }
 }

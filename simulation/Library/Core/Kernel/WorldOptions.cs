@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
 
@@ -17,8 +18,15 @@ public sealed record WorldOptions
     /// <summary>The step limit of the run. Default 50 million.</summary>
     public long StepsMax { get; init; } = 50_000_000;
 
-    /// <summary>The virtual time limit of the run. Default 24 hours.</summary>
-    public TimeSpan VirtualTimeMax { get; init; } = TimeSpan.FromHours(24);
+    /// <summary>
+    /// The virtual time limit of the run. By default 24 hours. That grows to at most two years while the run has had few events, or while
+    /// the scenario itself waits for an hour or more.
+    /// </summary>
+    public TimeSpan VirtualTimeMax
+    {
+        get;
+        init => (field, HasOwnTimeMax) = (value, true);
+    } = TimeSpan.FromHours(24);
 
     /// <summary>Whether chance points in the code (<c>Buggify</c>) fire. Default true.</summary>
     public bool ChancePoints { get; init; } = true;
@@ -43,6 +51,8 @@ public sealed record WorldOptions
     /// outcome of a run that completes.
     /// </summary>
     public CancellationToken Abort { get; init; }
+
+    internal bool HasOwnTimeMax { get; private init; }
 
     /// <summary>Whether the world hosts unmodified programs, whose threads and timers are simulated below the base library.</summary>
     internal bool HostsPrograms { get; init; }
@@ -70,6 +80,12 @@ public sealed record WorldOptions
 
     /// <summary>Supplies the faults of <see cref="Faults.RandomFaults"/>; null to draw them.</summary>
     internal RandomFaultSource? RandomFaults { get; init; }
+
+    /// <summary>Says which work of a machine's program grows. Null if the program cannot be repeated.</summary>
+    internal Func<Machine, Growth>? Growth { get; init; }
+
+    /// <summary>The machine whose process outlives its program, in the world of a <see cref="RepeatedScenario"/>.</summary>
+    internal (string Machine, GrowthWatch Watch)? Repeated { get; init; }
 
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>

@@ -8,6 +8,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Simulation.Testing;
@@ -19,6 +20,13 @@ internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task>
 
     /// <summary>The plans of recent seeds. Without them, each sweep would cost two runs.</summary>
     private readonly ConcurrentDictionary<(ulong Seed, string Profile), RandomFaultPlan> _plans = new();
+
+    private readonly RepeatedScenario _repeated = new(play, () => new WorldOptions
+    {
+        Network = network with { Faults = NetworkFaultOptions.None },
+        ChancePoints = false,
+        RandomFaults = new(Profiles.Swarm, given: new()),
+    });
 
     public string Name => name;
 
@@ -71,7 +79,8 @@ internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task>
 
     private ScenarioOutcome Run(ScenarioRequest request, RandomFaultSource faults)
     {
-        RunResult result = new World(request.ToWorldOptions() with { Network = network, RandomFaults = faults }).Run(play);
+        WorldOptions options = request.ToWorldOptions() with { Network = network, RandomFaults = faults, Growth = _repeated.GrowthOf };
+        RunResult result = new World(options).Run(play);
         return new(result, Identity.AddTo(result.Violation is null ? [] : PlanListing.Of(faults.Played)));
     }
 

@@ -58,11 +58,15 @@ internal static class RepeatCommand
         if (entry is "testhost" or "testhost.x86" || arguments is [_, "@@", ..])
         {
             return $"dotnet test {project}--filter {QuotedFilter(test.Filter)} -- RunConfiguration.TreatNoTestsAsError=true"
-                + (test.IsExplicit ? " xUnit.Explicit=on" : null);
+                + (test.IsExplicit ? " xUnit.Explicit=on" : null)
+                + (test.RandomSeed is { } seed ? FormattableString.Invariant($" NUnit.RandomSeed={seed}") : null);
         }
 
         string filter = isXunit ? $"--filter-method \"{test.XunitPattern}\"{(test.IsExplicit ? " --explicit on" : null)}"
-            : test.TreeNode is { } node ? $"--treenode-filter \"{node}\"" : $"--filter {QuotedFilter(test.Filter)}";
+            : test.TreeNode is { } node ? $"--treenode-filter \"{node}\""
+
+            // Only VSTest takes the seed of random arguments, so here all rows run.
+            : $"--filter {QuotedFilter(test.RandomSeed is null ? test.Filter : $"FullyQualifiedName~{test.XunitPattern}")}";
         if (arguments.Contains("--server") || arguments.Contains("--internal-msbuild-node"))
         {
             return $"dotnet test {(project is not "" && arguments.Contains("dotnettestcli") ? $"--project {project}" : null)}-- {filter}";

@@ -44,7 +44,8 @@ public static class SimulationTest
         using FalseSuccess.Scope running = FalseSuccess.ForbidExit();
         if (!TryRunSelected(scenario, options, name, variables))
         {
-            TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name).Run(variables.Time ?? time)}");
+            using var interrupt = new Interrupt();
+            TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name, interrupt.Token).Run(variables.Time ?? time)}");
         }
     }
 
@@ -108,7 +109,9 @@ public static class SimulationTest
             return new ScheduleCoverage { Obstacle = "an environment variable has selected a single run" };
         }
 
-        ScheduleCoverage coverage = new TimedTest(scenario, options, name).RunSchedules(preemptions, seed, variables.Time ?? time);
+        using var interrupt = new Interrupt();
+        var timed = new TimedTest(scenario, options, name, interrupt.Token);
+        ScheduleCoverage coverage = timed.RunSchedules(preemptions, seed, variables.Time ?? time);
         TestOutput.WriteLine($"{name}: {coverage}");
         return coverage;
     }

@@ -19,6 +19,9 @@ internal sealed partial record TestName(string Method, string? Class = null)
     /// <summary>Whether xunit runs it only with a further option.</summary>
     public bool IsExplicit { get; init; }
 
+    /// <summary>The seed of NUnit's random arguments; null if the test has none.</summary>
+    public int? RandomSeed { get; private init; }
+
     /// <summary>The filter of TUnit; null for other frameworks.</summary>
     public string? TreeNode { get; init; }
 
@@ -64,8 +67,19 @@ internal sealed partial record TestName(string Method, string? Class = null)
             Row = TestRow.Of(new FoundTest(type ?? test.DeclaringType!, test)),
         };
         name.Row?.SkipUnless(Environment.GetEnvironmentVariable(TestRow.Variable));
-        return Read(nunit, "MethodName") as string == test.Name && Read(nunit, "FullName") is string full
-            ? name with { Filter = FilterOfNUnit(LocalSecrets.OfProcess.Hide(full), test) } : name;
+        if (Read(nunit, "MethodName") as string != test.Name || Read(nunit, "FullName") is not string full)
+        {
+            return name;
+        }
+
+        // Random arguments, and so the name of the row, depend on a seed that NUnit draws anew for each build.
+        bool isRandom = test.GetParameters().SelectMany(static one => one.CustomAttributes)
+            .Any(static one => one.AttributeType.Name == "RandomAttribute");
+        return name with
+        {
+            Filter = FilterOfNUnit(LocalSecrets.OfProcess.Hide(full), test),
+            RandomSeed = isRandom ? Read("NUnit.Framework.Internal.Randomizer, nunit.framework", "InitialSeed") as int? : null,
+        };
     }
 
     public override string ToString() => Method;

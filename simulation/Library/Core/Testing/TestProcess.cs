@@ -22,7 +22,8 @@ internal static class TestProcess
     /// <param name="report">The campaign.</param>
     /// <param name="scenario">Its scenario.</param>
     /// <param name="identity">The identity that the scenario had before its runs.</param>
-    public static CampaignReport Compare(CampaignReport report, IScenario scenario, ScenarioIdentity identity)
+    /// <param name="interrupt">Ends the child.</param>
+    public static CampaignReport Compare(CampaignReport report, IScenario scenario, ScenarioIdentity identity, CancellationToken interrupt)
     {
         MethodInfo? test = FoundTest.OnStack();
         string dotnet = Path.Join(DotNetCode.Root, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet");
@@ -34,8 +35,7 @@ internal static class TestProcess
         var start = new ProcessStartInfo(dotnet, ["exec", test!.Module.Assembly.Location]);
         start.Environment[HooksName] = typeof(TestProcess).Assembly.Location;
         start.Environment[ChildName] = "1";
-        return new ProcessComparison(scenario, start, DeclarerOf(test), test.Name, identity.ToString())
-            .Apply(report, CancellationToken.None);
+        return new ProcessComparison(scenario, start, DeclarerOf(test), test.Name, identity.ToString()).Apply(report, interrupt);
     }
 
     /// <summary>The work of the child.</summary>

@@ -13,7 +13,8 @@ using SimGraph.Simulation.Strategies;
 namespace SimGraph.Simulation.Testing;
 
 /// <summary>Runs the campaign of a test within its budget, and reports its findings: the worst in full, and the others briefly.</summary>
-internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, TestName test)
+/// <remarks>An interrupt ends the search, and a finding is then shown as it is.</remarks>
+internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, TestName test, CancellationToken interrupt = default)
 {
     /// <summary>The default budget, in <see cref="RunDigest.Work"/>. With real servers, it takes minutes.</summary>
     private const long WorkOfSeeds = 2_000_000;
@@ -32,9 +33,9 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             Sweeps = Sweep.PlannerFor(scenario, options.Profile),
         };
         var identity = ScenarioIdentity.Of(scenario);
-        CampaignReport report = new Explorer(scenario, limits).Run(CancellationToken.None);
+        CampaignReport report = new Explorer(scenario, limits).Run(interrupt);
         report = report with { Violations = [.. report.Violations.OrderBy(static group => RunFindings.RankOf(group.First)).Take(1)] };
-        report = options.RepeatsInNewProcess ? TestProcess.Compare(report, scenario, identity)
+        report = options.RepeatsInNewProcess ? TestProcess.Compare(report, scenario, identity, interrupt)
             : report with { NotCompared = $"{nameof(options.RepeatsInNewProcess)} is false" };
         Judge(report, time ?? report.WallTime);
         string caveat = HistoryCounters.CaveatOf(report.Counters) is { } open ? $", but {open}" : string.Empty;
@@ -51,7 +52,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
     {
         var source = new StrategySource(StrategyCatalog.CreateAll(StrategyCatalog.DepthFirst, new StrategyOptions(), preemptions), seed);
         var explorer = new Explorer(scenario, LimitsOf(time) with { Jobs = 1, Work = time is null ? WorkOfSchedules : null }, source);
-        CampaignReport report = source.WithCoverage(explorer.Run(CancellationToken.None));
+        CampaignReport report = source.WithCoverage(explorer.Run(interrupt));
         Judge(report, time ?? report.WallTime);
         return report.Schedules! with { ProbesMissed = report.RequiredProbesMissed };
     }
@@ -80,6 +81,8 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             throw Explain(worst, report.ProcessGap, others);
         }
 
+        // A search that Ctrl-C has cut short is no pass.
+        interrupt.ThrowIfCancellationRequested();
         if (report.Shortcoming is { } shortcoming)
         {
             throw new SimulationFailedException(Inconclusive(report, shortcoming, time), violation: null, seed: null);
@@ -109,6 +112,8 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         {
             ShrinkTime = options.ShrinkTime,
             Jobs = options.Jobs,
+            StopShrinking = interrupt,
+            Abort = interrupt,
         };
 
         // Tests of different classes, and the cases of a theory, can have the same name and seed.

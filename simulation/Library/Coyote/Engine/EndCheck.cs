@@ -42,11 +42,11 @@ internal sealed class EndCheck(Schedule schedule, CoyoteClock clock, CoyotePlatf
         (_unawaited, _running, _stepsAtReturn) = ([.. byRunning[false]], [.. byRunning[true]], StepLog.Count);
     }
 
-    internal Violation[] Conclude(RunFindings findings, bool allowsCancelledLoops)
+    internal Violation[] Conclude(LeakSearch leaks, bool allowsCancelledLoops)
     {
         using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
         Leftover[] unawaited = _running is [] || StepLog.Count == _stepsAtReturn ? _unawaited : [.. _unawaited, .. _running];
-        var verdict = new LeakVerdict(findings, "coyote.outlived", MessageOf);
+        var verdict = new LeakVerdict(leaks.Findings, "coyote.outlived", MessageOf, leaks.AskGrowth);
         verdict.NoteUnawaited(unawaited.Where(one => one.Kind == LeftoverKind.OfUser && !allowsCancelledLoops));
         return verdict.Conclude(Find(), unawaited.Where(static one => one.Subject is WaitingMethod { Task.IsCompleted: true }));
     }

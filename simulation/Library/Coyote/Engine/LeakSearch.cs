@@ -4,6 +4,7 @@
 
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Testing;
 
 namespace SimGraph.Coyote.Engine;
@@ -25,6 +26,12 @@ internal sealed class LeakSearch
     }
 
     internal RunFindings Findings { get; }
+
+    /// <summary>Null until a schedule has repeated the function of the test.</summary>
+    internal Growth? Growth { get; set; }
+
+    /// <summary>Whether a schedule has left work that cannot be judged without that. It then fails, and its search begins again.</summary>
+    internal bool NeedsGrowth { get => field && Growth is null; private set; }
 
     /// <summary>The sentences with which a pass names what it has accepted or allowed.</summary>
     internal string Summary => RunFindings.Describe(_counters);
@@ -60,10 +67,23 @@ internal sealed class LeakSearch
         return reported;
     }
 
+    internal Growth AskGrowth()
+    {
+        NeedsGrowth = true;
+        return Growth ?? Growth.Unknown;
+    }
+
+    /// <summary>Forgets what the schedules without a <see cref="Growth"/> have allowed.</summary>
+    internal void EndMeasuring()
+    {
+        Growth ??= Growth.Unknown;
+        _counters.Keys.Where(RunFindings.IsOfHarmless).ToList().ForEach(name => _counters.Remove(name));
+    }
+
     /// <summary>Counts the leaks of a schedule that has reached its end.</summary>
     internal void Count(Violation[] leaks)
     {
-        if (_isSearching)
+        if (_isSearching && !NeedsGrowth)
         {
             _tally.Count(++_schedules, leaks);
         }

@@ -8,6 +8,7 @@ using SimGraph.Coyote.Hooks;
 using SimGraph.Coyote.Platform;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -16,6 +17,8 @@ namespace SimGraph.Coyote.Engine;
 /// <summary>Runs a function on a new platform, and advances its clock.</summary>
 internal sealed class PlatformScenario
 {
+    private const int TimersOfRest = 20;
+
     private readonly CoyoteClock _clock = new();
     private bool _hasEnded;
 
@@ -28,9 +31,12 @@ internal sealed class PlatformScenario
         LocalSecrets.AddProgram(Path.GetDirectoryName(program.Location)!);
         var options = new CoyoteTestOptions { StepLimit = steps, LongestStall = longestStall, AllowsCancelledLoops = allowsCancelledLoops };
         var leaks = new LeakSearch(accepted);
-        var search = new ScheduleSearch(
-            program, method, name, seed => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario, seed, options, leaks),
-            steps, leaks);
+        var play = (Func<IPlatform, Task>)scenario;
+        Task RunAsync(ulong seed) => new PlatformScenario().RunAsync(play, seed, options, leaks);
+        var search = new ScheduleSearch(program, method, name, RunAsync, steps, leaks)
+        {
+            Repetition = seed => new PlatformScenario().RepeatAsync(play, seed, options, leaks),
+        };
         CoyoteOutcome outcome = Run(search, (uint)schedules);
         string replay = outcome.TraceFile is { } trace ? commandsOf(trace) : string.Empty;
         return outcome.Failure(name, replay) is { } failure
@@ -71,14 +77,47 @@ internal sealed class PlatformScenario
         _hasEnded = true;
         await time;
         WaitUntilQuiet();
-        Violation[] left = end.Conclude(leaks.Findings, options.AllowsCancelledLoops);
+        Violation[] left = end.Conclude(leaks, options.AllowsCancelledLoops);
         leaks.Count(left);
         CheckForgottenTasks(schedule);
         Specification.Assert(!schedule.Locks.HasDeadlock, Schedule.Deadlock);
         FinishStaticConstructors(schedule);
+        Specification.Assert(!leaks.NeedsGrowth, "The function of the test has left work.");
         string? leak = leaks.FailureOf(left)?.Message;
         Specification.Assert(leak is null, "{0}", leak);
         TestEnds.Confirm();
+    }
+
+    private async Task RepeatAsync(Func<IPlatform, Task> scenario, ulong seed, CoyoteTestOptions options, LeakSearch leaks)
+    {
+        var schedule = Schedule.Begin(_clock, seed, options);
+        GrowthWatch watch = schedule.Tasks.Watch = new();
+        for (int cycle = 0; cycle < GrowthWatch.Cycles; cycle++)
+        {
+            _hasEnded = false;
+            var time = Task.Run(() => AdvanceTime(schedule));
+            await scenario(new CoyotePlatform("localhost", _clock, new CoyoteNetwork(), new CoyoteSockets()));
+            _hasEnded = true;
+            await time;
+            Rest(schedule);
+            watch.IsResting = true;
+            Rest(schedule);
+            using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
+            watch.EndCycle();
+        }
+
+        leaks.Growth = watch.Conclude();
+        FinishStaticConstructors(schedule);
+    }
+
+    private void Rest(Schedule schedule)
+    {
+        WaitUntilQuiet();
+        for (int round = 0; round < TimersOfRest && _clock.HasTimers; round++)
+        {
+            FireEarliestTimers(schedule, isOvertaking: false);
+            WaitUntilQuiet();
+        }
     }
 
     private static void WaitUntilQuiet()

@@ -14,6 +14,7 @@ using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
 using Microsoft.Coyote.SystematicTesting;
 using SimGraph.Coyote.Hooks;
+using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -36,6 +37,9 @@ internal sealed record ScheduleSearch(
     private const uint SchedulesPerEngine = 2000;
 
     private readonly ScheduleSeeds _seeds = new(Method);
+
+    /// <summary>Repeats the function of the test in one schedule, and sets <see cref="LeakSearch.Growth"/>.</summary>
+    internal required Func<ulong, Task> Repetition { get; init; }
 
     /// <summary>Runs the scenario until a schedule fails or all have run, or else serves a replay or a soak session.</summary>
     /// <param name="schedules">The number of schedules, before the factor is applied.</param>
@@ -77,10 +81,26 @@ internal sealed record ScheduleSearch(
         return search.Trace == trace ? search : Replay(trace);
     }
 
-    private CoyoteOutcome Replay(string trace)
+    private CoyoteOutcome Replay(string trace) => WithGrowth(() =>
     {
         _seeds.BeginReplay(trace);
         return RunEngine(Strict().WithReproducibleTrace(trace), session: null, DecidingSwitches.MarksIn(trace));
+    });
+
+    // Few tests leave any work, and only those pay for the repetition. Whether that ends well does not matter.
+    private CoyoteOutcome WithGrowth(Func<CoyoteOutcome> search)
+    {
+        CoyoteOutcome outcome = search();
+        if (!Leaks.NeedsGrowth)
+        {
+            return outcome;
+        }
+
+        ScheduleSearch repeated = this with { Scenario = Repetition, StepLimit = GrowthWatch.Cycles * StepLimit };
+        _seeds.BeginSearch(DefaultSeed);
+        repeated.RunEngine(repeated.Strict().WithRandomStrategy().WithRandomGeneratorSeed(DefaultSeed), session: null);
+        Leaks.EndMeasuring();
+        return search();
     }
 
     private CoyoteOutcome Reduced(CoyoteOutcome outcome)
@@ -122,8 +142,11 @@ internal sealed record ScheduleSearch(
             Configuration configuration = Strict()
                 .WithTestingIterations(Math.Min(SchedulesPerEngine, wanted - made))
                 .WithRandomGeneratorSeed(unchecked(seed + made));
-            _seeds.BeginSearch(unchecked(seed + made));
-            outcome = outcome.Then(RunEngine(configuration, session));
+            outcome = outcome.Then(WithGrowth(() =>
+            {
+                _seeds.BeginSearch(unchecked(seed + made));
+                return RunEngine(configuration, session);
+            }));
             if (session?.CheckTimeIsUp() == true)
             {
                 break;

@@ -1,8 +1,11 @@
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Posix;
 using SimGraph.Posix.Files;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Leaks;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Interception.Files;
 
@@ -12,12 +15,23 @@ internal sealed class Watchers
     private const NotifyFilters OfContent =
         NotifyFilters.LastAccess | NotifyFilters.LastWrite | NotifyFilters.Security | NotifyFilters.Size;
 
-    private readonly List<(FileSystemWatcher Watcher, string Place, Incarnation Process)> _all = [];
+    private readonly List<(FileSystemWatcher Watcher, string Place, Incarnation Process, LedgerEntry Entry)> _all = [];
     private string _movedFrom = string.Empty;
 
-    public void Add(FileSystemWatcher watcher, string place, Incarnation process) => _all.Add((watcher, place, process));
+    // A host never disposes the watchers of its settings files. Their handlers are .NET's own.
+    public void Add(FileSystemWatcher watcher, string place, Incarnation process)
+    {
+        LedgerEntry entry = process.Ledger.Add(LedgerKind.Watcher, $"of {watcher.Path}");
+        entry.IsIdle = () => InterceptedRun.Really(() => HandlerOf(watcher)) is null;
+        entry.DescribeState = () => HandlerOf(watcher) is { } handler ? $" with the handler {WaitingMethod.NameOf(handler)}" : string.Empty;
+        _all.Add((watcher, place, process, entry));
+    }
 
-    public void Remove(FileSystemWatcher watcher) => _all.RemoveAll(one => one.Watcher == watcher);
+    public void Remove(FileSystemWatcher watcher)
+    {
+        _all.FindAll(one => one.Watcher == watcher).ForEach(static one => one.Process.Ledger.Remove(one.Entry));
+        _all.RemoveAll(one => one.Watcher == watcher);
+    }
 
     /// <summary>Returns the files of a process, which report their changes once the run has a watcher.</summary>
     public FileOverlay Observe(MachineProgram program)
@@ -25,6 +39,10 @@ internal sealed class Watchers
         program.Files.Watcher ??= _all is [] ? null : ReporterOf(program.Machine.Disk);
         return program.Files;
     }
+
+    private static MethodInfo? HandlerOf(FileSystemWatcher watcher) => References.PartsOf(watcher).OfType<Delegate>()
+        .SelectMany(static handlers => handlers.GetInvocationList()).Select(static handler => handler.Method)
+        .FirstOrDefault(Resumptions.IsOfProgram);
 
     private static NotifyFilters FiltersOf(InotifyMask change) => (change & ~InotifyMask.IsFolder) switch
     {
@@ -63,7 +81,7 @@ internal sealed class Watchers
     {
         _movedFrom = change.HasFlag(InotifyMask.MovedFrom) ? place : _movedFrom;
         _all.RemoveAll(static one => !one.Process.IsAlive);
-        foreach ((FileSystemWatcher watcher, string folder, Incarnation process) in _all)
+        foreach ((FileSystemWatcher watcher, string folder, Incarnation process, _) in _all)
         {
             string? NameOf(string inner) => inner != folder && MachineFiles.IsWithin(inner, folder)
                 && inner[folder.Length..].TrimStart('/') is var rest

@@ -34,7 +34,7 @@ internal sealed class HostEvents(Incarnation process) : IObserver<DiagnosticList
         }
         else if (value.Name == "Microsoft.AspNetCore")
         {
-            _requests ??= CaughtExceptions.Of(process).WatchRequests(process);
+            _requests ??= InterceptedRun.Current.Caught.WatchRequests(process);
             value.Subscribe(this, RequestEvents.IsWanted);
         }
     }
@@ -48,7 +48,7 @@ internal sealed class HostEvents(Incarnation process) : IObserver<DiagnosticList
         }
         else if (value is { Key: "HostBuilt", Value: IHost { Services: var services } })
         {
-            CaughtExceptions.Of(process).WatchHost(process, services);
+            InterceptedRun.Current.Caught.WatchHost(process, services);
             var settings = services.GetRequiredService<IConfiguration>();
             process.World.Trace.Secrets?.AddSettings(HostSettings.DataOf(settings));
             if (InterceptedRun.Current.Process.Build is not null && services.GetService<IWebHostEnvironment>() is { } web

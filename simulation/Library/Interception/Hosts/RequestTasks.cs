@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Interception.Hosts;
@@ -16,7 +17,24 @@ internal sealed class RequestTasks(Incarnation process) : IStartupFilter
         SimulatedTask task = process.CreateTask("request", CancellationToken.None);
         task.Path = $"{context.Request.Method} {context.Request.Path}";
         task.IsRequest = true;
+        context.Response.OnStarting(() => NoteStatusAsync(context));
         using SimulatedTask.Interruption asRequest = task.Enter();
         return serve(context);
+    }
+
+    private Task NoteStatusAsync(HttpContext context)
+    {
+        string route = $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "*"}";
+        LastingErrors errors = InterceptedRun.Current.Part<LastingErrors>();
+        if (context.Response.StatusCode < StatusCodes.Status500InternalServerError)
+        {
+            errors.NoteSuccess(process, route);
+        }
+        else
+        {
+            errors.Note(process, route, exception: null, isOfFault: false);
+        }
+
+        return Task.CompletedTask;
     }
 }

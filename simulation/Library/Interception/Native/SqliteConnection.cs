@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Native;
@@ -15,6 +16,7 @@ internal sealed unsafe class SqliteConnection
     private readonly int _flags;
     private readonly string? _namedFileSystem;
     private (nint Function, nint Data) _authorizer;
+    private LedgerEntry? _entry;
     private bool _isUsable;
     private bool _isClosed;
 
@@ -54,6 +56,11 @@ internal sealed unsafe class SqliteConnection
         {
             WatchLifetime();
             Authorize(function: 0, data: 0);
+
+            // A pool keeps connections, but no transactions.
+            _entry = FileSystem.Process.Incarnation.Ledger.Add(LedgerKind.Connection, "of a");
+            _entry.IsIdle = () => IsFreed || (int)Library.Call("sqlite3_get_autocommit", Address) != 0;
+            _entry.DescribeState = () => _entry?.IsIdle!() is false ? " SQLite transaction" : " SQLite database";
         }
 
         return status;
@@ -68,11 +75,16 @@ internal sealed unsafe class SqliteConnection
     }
 
     /// <param name="isFinal">False for <c>sqlite3_close</c>, which fails if the connection still has a statement.</param>
-    public void NoteClose(bool isFinal) => (_isClosed, *_isFreed) = (isFinal, !_isUsable);
+    public void NoteClose(bool isFinal)
+    {
+        (_isClosed, *_isFreed) = (isFinal, !_isUsable);
+        Unlist();
+    }
 
     /// <summary>Frees the connection with all its statements.</summary>
     public void Close()
     {
+        Unlist();
         if (IsFreed)
         {
             return;
@@ -130,6 +142,15 @@ internal sealed unsafe class SqliteConnection
             : action == Attach ? connection.CheckAttachment(Marshal.PtrToStringUTF8(first))
             : action == Pragma && second != 0 ? CheckSetting(Marshal.PtrToStringUTF8(first)!.ToLowerInvariant())
             : verdict;
+    }
+
+    private void Unlist()
+    {
+        if (_entry is not null)
+        {
+            FileSystem.Process.Incarnation.Ledger.Remove(_entry);
+            _entry = null;
+        }
     }
 
     // The name is null if the statement computes it. A file is checked again when it is opened, but a database in memory is not.

@@ -1,7 +1,8 @@
 // Many services end if their database is away when they start, and rely on Docker or systemd to start them again. That is no finding, as
 // long as a fault explains the exception. A mistake, such as a null reference, has no such excuse, and neither has an endless crash loop.
 
-using SimGraph.Simulation.Interception.Hosts;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Interception.Programs;
@@ -36,7 +37,7 @@ internal sealed class ProgramRestarts
         (Incarnation ending, Machine machine) = (process.Incarnation, process.Machine);
         bool isAllowed = process.HasListened ? failure is not null && machine.Supervision.HasFlag(Supervision.ByPolicy)
             : machine.Supervision != Supervision.None && (failure is not null || _server == process.Build);
-        if (!isAllowed || _inRow == RestartsInRowMax || !CaughtExceptions.Of(ending).ExplainsEnd(ending, failure, !process.HasListened))
+        if (!isAllowed || _inRow == RestartsInRowMax || !IsExplained(process, failure))
         {
             return false;
         }
@@ -50,5 +51,17 @@ internal sealed class ProgramRestarts
             }
         });
         return true;
+    }
+
+    // A start is one piece of work, so any of its failed calls may have led to its exception, even to a statement that the database
+    // rejects. An exit code does not say why the program has ended, so the program must have met the fault shortly before.
+    private static bool IsExplained(SimulatedProcess process, Exception? failure)
+    {
+        using var real = new RealScope();
+        (ProcessTrails trails, TimeSpan shutdown) = (process.Trails, TaskScope.DefaultStopLimit);
+        return failure is null or ProcessExitException
+            ? trails.Exceptions.OfLatest(trails.Causes.Now - shutdown, trails.Causes.ErrorWithin(shutdown)) is not null
+            : trails.CauseOf(failure) is not null
+                || (!process.HasListened && trails.Causes.Errors.Count > 0 && !Incarnation.IsDefect(failure));
     }
 }

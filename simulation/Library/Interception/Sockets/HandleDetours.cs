@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using SimGraph.Posix;
 using SimGraph.Posix.Sockets;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using static SimGraph.Simulation.Interception.Sockets.SocketDetours;
 
@@ -28,7 +29,8 @@ internal static class HandleDetours
         MachineProgram program = Run.Process.Program;
         HostedSocket? socket = (family, type, protocol) switch
         {
-            (V4 or V6, SocketType.Stream, ProtocolType.Tcp or ProtocolType.IP) => new TcpSocket(program, family == V6),
+            (V4 or V6, SocketType.Stream, ProtocolType.Tcp or ProtocolType.IP) =>
+                new TcpSocket(program, family == V6) { Opener = InterceptedRun.Really(CallSites.OwnMethods).FirstOrDefault()?.DeclaringType },
             (V4 or V6, SocketType.Dgram, ProtocolType.Udp or ProtocolType.IP) => new UdpSocket(program, family == V6),
             (AddressFamily.Unix, SocketType.Stream, ProtocolType.IP) => new UnixSocket(program),
             (V4 or V6, SocketType.Stream, _) or (V4 or V6, SocketType.Dgram, ProtocolType.Tcp) or (AddressFamily.Unix, _, > 0) => null,

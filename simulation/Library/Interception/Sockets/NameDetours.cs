@@ -6,13 +6,14 @@ using SimGraph.Posix.Sockets;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Network;
 
 namespace SimGraph.Simulation.Interception.Sockets;
 
 /// <summary>Resolves names with the name service of the world, so that its faults apply. The first machine is 10.0.0.1.</summary>
 internal static class NameDetours
 {
-    private const string DnsType = "System.Net.Dns, System.Net.NameResolution";
+    private const string DnsType = "System.Net.Dns, System.Net.NameResolution", Silence = "dns-stall";
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
@@ -45,6 +46,31 @@ internal static class NameDetours
         return ResolveAsync(program, name is "" ? program.Machine.Name : name, family, token);
     }
 
+    // The name service belongs to the world, so the kernel must be told what its faults do to a program.
+    private static async ValueTask<IReadOnlyList<string>> LookUpAsync(MachineProgram program, string name, CancellationToken token)
+    {
+        (ProgramCauses causes, SimulatedNames names) = (program.Causes, program.Machine.World.Network.Names);
+        bool isSilent = names.Latency == Timeout.InfiniteTimeSpan;
+        if (isSilent)
+        {
+            causes.Delays.Begin(causes.Run.Add(Silence, program.Machine), causes.Now);
+        }
+
+        try
+        {
+            return await program.Platform.Names.ResolveAsync(name, token);
+        }
+        catch (NetworkException)
+        {
+            causes.Results?.OnFailure(causes.OnLocalError(names.IsFailing ? causes.Run.Add("dns-failure", program.Machine) : null));
+            throw;
+        }
+        finally
+        {
+            (isSilent ? causes.Delays : null)?.End(Silence, causes.Now);
+        }
+    }
+
     private static async Task<IPHostEntry> ResolveAsync(MachineProgram program, string name, AddressFamily family, CancellationToken token)
     {
         World world = program.Machine.World;
@@ -55,7 +81,7 @@ internal static class NameDetours
             // A URL has its host in lower case. A machine knows its own names without asking.
             name = world.AllMachines.FirstOrDefault(one => one.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.Name ?? name;
             IReadOnlyList<string> hosts = name == program.Machine.Name ? [name] : name == "localhost" ? [$"{IPAddress.Loopback}"]
-                : await program.Platform.Names.ResolveAsync(name, token);
+                : await LookUpAsync(program, name, token);
             bool isDead = hosts is [var host, ..] && host != program.Machine.Name && !IPAddress.TryParse(host, out _)
                 && program.Shared.Faults.Strikes(program.Machine, SystemCallFault.DeadAddress);
             hosts = isDead ? [$"{SocketAddresses.AddressOf(MachineAddresses.Silent)}", .. hosts] : hosts;

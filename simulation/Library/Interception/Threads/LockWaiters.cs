@@ -10,7 +10,7 @@ namespace SimGraph.Simulation.Interception.Threads;
 /// <summary>The threads of a run that wait for a <see cref="Lock"/>. A monitor that has been contended is also such an object.</summary>
 internal sealed class LockWaiters(InterceptedRun run)
 {
-    private const string Subject = "a lock";
+    public const string Subject = "a lock";
 
     private readonly Dictionary<Lock, LockQueue> _byLock = [];
 

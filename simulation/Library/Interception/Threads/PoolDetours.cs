@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
@@ -28,12 +29,18 @@ internal static class PoolDetours
     private static bool TakeBack(object item) => ProcessPool.Current.TryTakeBack(item, Run.Baton.EnsureSelf());
 
     [Detour($"{Tasks}.AwaitTaskContinuation", "RunOrScheduleAction")]
-    private static bool Resume(object continuation, bool mayRunInline) =>
-        Run.World.IsUnwinding || (mayRunInline && Run.Continuations.TryRun(continuation));
+    private static bool Resume(object continuation, bool mayRunInline)
+    {
+        ProcessTrails.NoteResuming(continuation);
+        return Run.World.IsUnwinding || (mayRunInline && Run.Continuations.TryRun(continuation));
+    }
 
     [Detour($"{Tasks}.SynchronizationContextAwaitTaskContinuation", "Run")]
-    private static bool ResumeInContext(object continuation, Task completed, bool mayRunInline) =>
-        Run.World.IsUnwinding || (mayRunInline && Run.Continuations.TryRunInContext(continuation));
+    private static bool ResumeInContext(object continuation, Task completed, bool mayRunInline)
+    {
+        ProcessTrails.NoteResuming(continuation);
+        return Run.World.IsUnwinding || (mayRunInline && Run.Continuations.TryRunInContext(continuation));
+    }
 
     // These only give the watchdog a way into a loop whose awaits never wait.
     [Detour("System.Runtime.CompilerServices.TaskAwaiter", "ValidateEnd")]

@@ -64,6 +64,7 @@ internal sealed class ProcessPool : SimulatedPool<ProcessPool.WorkItem>
         try
         {
             using SimulatedTask.Interruption entered = item.Task.Enter();
+            _run.World.Scheduler.Trail = item.Trail;
             PoolSteps.Execute(item.Work);
         }
         finally
@@ -90,5 +91,7 @@ internal sealed class ProcessPool : SimulatedPool<ProcessPool.WorkItem>
     internal sealed class WorkItem(SimulatedTask task, object work, RunThread? worker) : PoolItem(work, worker)
     {
         public SimulatedTask Task => task;
+
+        public object? Trail { get; } = task.Incarnation.World.Scheduler.Trail;
     }
 }

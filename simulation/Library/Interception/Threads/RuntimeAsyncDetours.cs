@@ -3,6 +3,7 @@
 // ways must agree, or a run would depend on which code has been optimized.
 
 using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -27,6 +28,7 @@ internal static class RuntimeAsyncDetours
     [Detour($"{Services}.RuntimeAsyncTaskContinuation", "QueueIfNecessary")]
     private static bool ResumeAfterTask(object frame, bool mayRunInline, out bool result)
     {
+        ProcessTrails.NoteResuming(frame);
         RunThread self = Run.Baton.EnsureSelf();
         (result, mayRunInline, self.IsReturning) = (Run.World.IsUnwinding, mayRunInline || self.IsReturning, false);
         if (result || !mayRunInline)

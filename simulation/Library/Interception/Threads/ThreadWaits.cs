@@ -1,3 +1,4 @@
+using System.Reflection;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -60,16 +61,22 @@ internal sealed class ThreadWaits(InterceptedRun run)
             : new(process, _ => Expire(), state: null) { IsHousekeeping = static () => true };
         timer?.Change(timeout, Timeout.InfiniteTimeSpan);
         (self.WaitsFor, self.IsInterruptible, self.BusyWait) = (subject, isInterruptible, default);
+        TimeSpan since = run.World.Now;
         try
         {
             while (!isDone && !hasExpired)
             {
-                Park(self, process, isWoken);
+                Park(self, process, isWoken, takesTrail: subject != LockWaiters.Subject && attempt != Never);
 
                 // An interrupt that has come after the end of the wait is for the next one.
                 Check(self.IsWokenByInterrupt);
                 isDone = attempt();
                 Check(isInterruptible && !isDone && !hasExpired);
+            }
+
+            if (!isDone && attempt != Never)
+            {
+                run.Process.Trails.OnWaitExpired(since);
             }
 
             return isDone;
@@ -90,7 +97,11 @@ internal sealed class ThreadWaits(InterceptedRun run)
         }
     }
 
-    public void Sleep(TimeSpan time) => Wait("the end of a sleep", time, Never);
+    public void Sleep(TimeSpan time)
+    {
+        Wait("the end of a sleep", time, Never);
+        run.Process.Trails.Current = run.Process.Trails.Current with { HasSlept = true };
+    }
 
     /// <summary>Lets others run during a busy wait. The pauses grow from 1 µs to 1 ms, so that time passes.</summary>
     public void Pause()
@@ -156,7 +167,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
     public void Suspend(Func<bool> isOver)
     {
         RunThread self = Baton.EnsureSelf();
-        Park(self, run.Process.Incarnation, isOver);
+        Park(self, run.Process.Incarnation, isOver, takesTrail: false);
         Check(isInterruptible: false);
     }
 
@@ -220,9 +231,12 @@ internal sealed class ThreadWaits(InterceptedRun run)
         LedgerEntry entry = run.Process.Incarnation.Ledger.Add(LedgerKind.Thread, name);
         entry.DescribeState = () => $", which {Describe(thread)}";
         entry.FindThread = () => (
-            CallSites.IsOwn(body?.Method.DeclaringType) ? body!.Method
-                : thread.WaitsFor is null ? null : Baton.Ask(thread, CallSites.Outermost),
+            [
+                .. thread.WaitsFor is null ? [] : Baton.Ask(thread, CallSites.OwnMethods),
+                .. CallSites.IsOwn(body?.Method.DeclaringType) ? [body!.Method] : Array.Empty<MethodBase>(),
+            ],
             [thread.Thread, body?.Target]);
+        run.Process.Incarnation.Watch?.Note(body?.Method, thread, () => !thread.HasEnded);
         return entry;
     }
 
@@ -254,9 +268,10 @@ internal sealed class ThreadWaits(InterceptedRun run)
         rules?.Continue(series);
     }
 
-    private void Park(RunThread self, Incarnation process, Func<bool>? isWoken)
+    // A thread that waits for a result learns from its waker how that work has ended.
+    private void Park(RunThread self, Incarnation process, Func<bool>? isWoken, bool takesTrail)
     {
-        SimulatedTask? current = Scheduler.Current;
+        (SimulatedTask? current, object? trail) = (Scheduler.Current, Scheduler.Trail);
         Scheduler.RunEndOfStep();
         (self.Waiter, self.Process) = (current ?? process.EnsureTimerTask(), process);
         if (isWoken is not null)
@@ -269,6 +284,11 @@ internal sealed class ThreadWaits(InterceptedRun run)
         Scheduler.Current = null;
         Baton.Park();
         (Scheduler.Current, self.Process) = (current, null);
+        if (!takesTrail || run.ProcessOf(process).Trails.Current is { HasFailed: false, Answer: null })
+        {
+            Scheduler.Trail = trail;
+        }
+
         if (isWoken is not null)
         {
             _polled.RemoveAll(one => one.Thread == self);

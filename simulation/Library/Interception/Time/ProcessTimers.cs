@@ -1,3 +1,4 @@
+using SimGraph.Posix.Causes;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
@@ -9,6 +10,7 @@ namespace SimGraph.Simulation.Interception.Time;
 internal sealed class ProcessTimers
 {
     private readonly Dictionary<object, SimulatedTimer> _timers = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<object, TimerStart> _starts = new(ReferenceEqualityComparer.Instance);
 
     public void Change(Incarnation process, object timer, uint dueMilliseconds, uint periodMilliseconds)
     {
@@ -25,17 +27,20 @@ internal sealed class ProcessTimers
             };
         }
 
+        _starts[timer] = InterceptedRun.Current.ProcessOf(process).Trails.OnTimerSet();
         simulated.Change(RuntimeTimers.TimeOf(dueMilliseconds), RuntimeTimers.TimeOf(periodMilliseconds));
     }
 
     public void Delete(object timer)
     {
         _timers.Remove(timer, out SimulatedTimer? simulated);
+        _starts.Remove(timer);
         simulated?.Dispose();
     }
 
-    private static void Fire(SimulatedTask owner, object timer)
+    private void Fire(SimulatedTask owner, object timer)
     {
+        InterceptedRun.Current.Process.Trails.OnTimerFired(_starts[timer], RuntimeTimers.StateOf(timer));
         RuntimeTimers.MarkQueued(timer);
         ProcessPool.Current.QueueTimer(owner, timer);
     }

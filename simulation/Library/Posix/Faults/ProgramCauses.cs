@@ -62,8 +62,12 @@ internal sealed class ProgramCauses(RunCauses run, Machine machine, ProgramCause
     public FaultMark? OnError(FaultMark? fault, Machine peer) =>
         fault is null ? null : PeerOf(peer).OnError(Remember(fault with { Peer = peer }));
 
-    public void OnDiskError(bool isFull) => OnLocalError(run.FindLast(fault =>
-        fault.Machine.Disk == machine.Disk && fault.IsOf("disk.") && fault.Kind != "disk.stall" && isFull == (fault.Kind == "disk.full")));
+    public void OnDiskError(bool isFull)
+    {
+        FaultMark? cause = OnLocalError(run.FindLast(fault => fault.Machine.Disk == machine.Disk && fault.IsOf("disk.")
+            && fault.Kind != "disk.stall" && isFull == (fault.Kind == "disk.full")));
+        Results?.OnFailure(cause);
+    }
 
     /// <summary>Called if a name has no address, with the machines that have this name.</summary>
     public void OnUnknownName(IEnumerable<Machine> named)

@@ -9,15 +9,32 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Posix.Faults;
 
 /// <summary>Turns the faults of a run into marks on the connections and programs that they touch.</summary>
-internal sealed class RunCauses(World world)
+internal sealed class RunCauses(World world) : ITraceObserver
 {
-    public const string Pause = "pause";
+    public const string Pause = "pause", Stop = "stop", Exit = "exit";
     public const string Refusal = "call.transient-error";
 
     private const int FaultsMax = 4096;
 
+    // No correct call fails because of these. A triggered fault is counted again under its own kind.
+    private static readonly string[] Harmless =
+        ["network.partial-read", "network.segmentation", "clock.drift", "clock-drift", "triggered"];
+
     private readonly List<ProgramCauses?> _programs = [];
     private readonly List<FaultMark> _faults = [];
+    private string? _counted;
+
+    /// <summary>Occurs for each fault that is counted, also for a harmless one.</summary>
+    public event Action? Counted;
+
+    /// <summary>Occurs for each event of a fault that can make an operation fail or time out.</summary>
+    public event Action<FaultMark>? Injected;
+
+    /// <summary>Whether there has been such a fault.</summary>
+    public bool HasFaults { get; private set; }
+
+    /// <summary>Whether the end of any process explains the errors of its clients. Otherwise the caller decides for each exit.</summary>
+    public bool MarksExits { get; init; }
 
     /// <summary>Null while the run has had no fault.</summary>
     public FaultMark? Latest => _faults is [.., var last] ? last : null;
@@ -59,18 +76,50 @@ internal sealed class RunCauses(World world)
         return _faults[^1];
     }
 
-    /// <summary>Receives each event of a machine, with the name of its fault if it is one.</summary>
-    public void OnEvent(TraceKind kind, Machine machine, long first, long second, string? name)
+    public void OnFault(string kind)
     {
+        _counted = Harmless.Contains(kind) ? null : kind;
+        HasFaults |= _counted is not null;
+        Counted?.Invoke();
+    }
+
+    public void OnEvent(TraceKind kind, Machine? machine, long first, long second)
+    {
+        if (machine is null)
+        {
+            return;
+        }
+
+        string? name = kind switch
+        {
+            TraceKind.Crash => "crash",
+            TraceKind.PowerLoss => "power loss",
+            TraceKind.StopRequested => Stop,
+            TraceKind.Pause => Pause,
+
+            // A fault is counted, by name, just before its event.
+            TraceKind.Fault => _counted,
+            _ => null,
+        };
         FaultMark? fault = name is null ? null : Add(name, machine, second);
+        Mark(kind, machine, first, second, fault);
+        if (fault is not null)
+        {
+            HasFaults = true;
+            Injected?.Invoke(fault);
+        }
+    }
+
+    private void Mark(TraceKind kind, Machine machine, long first, long second, FaultMark? fault)
+    {
         switch (kind)
         {
             case TraceKind.Boot:
                 ProgramCauses previous = Of(machine);
                 _programs[machine.Index] = new ProgramCauses(this, machine, previous);
                 break;
-            case TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested or TraceKind.Exit:
-                Of(machine).EndedBy = fault ?? Of(machine).EndedBy;
+            case TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested or TraceKind.Exit or TraceKind.Abort:
+                Of(machine).EndedBy = fault ?? Of(machine).EndedBy ?? (MarksExits ? Add(Exit, machine) : null);
                 MarkConnections(machine, Of(machine).EndedBy, id: 0);
                 break;
             case TraceKind.Pause:
@@ -82,7 +131,8 @@ internal sealed class RunCauses(World world)
             case TraceKind.ClockJump when machine.IsOn && first > 0:
                 Of(machine).ClockJump = Add("clock.jump", machine);
                 break;
-            case TraceKind.Fault when name is "network.reset" or "network.half-open" or "network.silence" or "network.lost-in-flight":
+            case TraceKind.Fault
+                when fault?.Kind is "network.reset" or "network.half-open" or "network.silence" or "network.lost-in-flight":
                 MarkConnections(machine, fault, second);
                 break;
             case TraceKind.Fault when fault?.IsOf("network.datagram") == true:

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Simulation.Kernel;
 using Step = System.Func<object, System.Threading.CancellationToken, System.Threading.Tasks.Task>;
 
 namespace SimGraph.Simulation.Stops.Components;
@@ -13,18 +14,17 @@ internal sealed record Lifecycle(LifecycleStep? Start, LifecycleStep? Run, Lifec
     private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
     private static readonly string[] StartNames = ["StartAsync", "Start"];
-    private static readonly string[] StopNames = ["StopAsync", "Stop", "ShutdownAsync", "Shutdown", "CloseAsync", "Close"];
 
     /// <exception cref="ArgumentException">The type has a method of such a name that needs arguments.</exception>
     public static Lifecycle Of(Type type, Step? start = null, Step? run = null, Step? stop = null)
     {
         // A class with all three methods offers RunAsync as a shorthand for the other two, as a host does.
-        (bool hasStart, bool hasStop) = (Named(type, StartNames).Any(), Named(type, StopNames).Any());
+        (bool hasStart, bool hasStop) = (Named(type, StartNames).Any(), Named(type, StopPolicy.StopNames).Any());
         bool hasPair = (start is not null || hasStart) && (stop is not null || hasStop);
         bool isRunAlone = run is not null && hasStart && hasStop;
         LifecycleStep? starting = Given("Start", start) ?? (isRunAlone ? null : Find(type, "Start", StartNames));
         LifecycleStep? running = Given("Run", run) ?? (hasPair ? null : Callable(type, "RunAsync"));
-        LifecycleStep? stopping = Given("Stop", stop) ?? (isRunAlone ? null : Find(type, "Stop", StopNames));
+        LifecycleStep? stopping = Given("Stop", stop) ?? (isRunAlone ? null : Find(type, "Stop", StopPolicy.StopNames));
         LifecycleStep? disposal = DisposalOf(type);
         return running is null && stopping is null ? new(starting, null, disposal, null) : new(starting, running, stopping, disposal);
     }
@@ -42,7 +42,8 @@ internal sealed record Lifecycle(LifecycleStep? Start, LifecycleStep? Run, Lifec
     public override string ToString() =>
         string.Join(", ", new[] { Start, Run, Stop, Disposal }.OfType<LifecycleStep>().Select(static step => step.Name));
 
-    private static LifecycleStep? Given(string option, Step? step) => step is null ? null : new(option, step, CanWait: true);
+    private static LifecycleStep? Given(string option, Step? step) =>
+        step is null ? null : new(option, step, CanWait: true) { HasToken = true };
 
     // To skip such a method would test an object that was never started.
     private static LifecycleStep? Find(Type type, string option, params string[] names) => Callable(type, names)
@@ -53,7 +54,10 @@ internal sealed record Lifecycle(LifecycleStep? Start, LifecycleStep? Run, Lifec
         .Where(static method => !method.ContainsGenericParameters)
         .Where(static method => method.GetParameters().All(static one => IsToken(one) || one.IsOptional))
         .Select(static method => new LifecycleStep(
-            method.Name, (instance, token) => InvokeAsync(method, instance, token), method.ReturnType != typeof(void)))
+            method.Name, (instance, token) => InvokeAsync(method, instance, token), method.ReturnType != typeof(void))
+        {
+            HasToken = method.GetParameters().Any(IsToken),
+        })
         .FirstOrDefault();
 
     private static IEnumerable<MethodInfo> Named(Type type, params string[] names) =>

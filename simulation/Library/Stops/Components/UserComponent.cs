@@ -1,7 +1,7 @@
 // Treats a user's object as a host would: creates and starts it, calls it only once it has started, stops it, and then disposes it.
 //
-// If the injected fault makes one of these steps throw, the object is still stopped and disposed. Its tasks must end then, because
-// they would keep working. Its timers, connections and files are excused: little code closes them on every path of an error.
+// If the injected fault makes one of these steps throw, the object is still stopped and disposed. Its tasks, threads and timers
+// must end then, because they would keep working. Its connections and files are excused: little code closes them on every path of an error.
 
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
@@ -9,13 +9,14 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Stops.Components;
 
 /// <summary>One object of a <see cref="UserSubject{T}"/>.</summary>
-#pragma warning disable CA1001 // The token source holds no timer and no handle.
+#pragma warning disable CA1001 // The token sources hold no timer and no handle.
 internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPlatform platform) : StopComponent
 #pragma warning restore CA1001
     where T : notnull
 {
     private readonly Lifecycle _lifecycle = subject.Lifecycle;
     private readonly CancellationTokenSource _running = new();
+    private readonly CancellationTokenSource _starting = new();
     private readonly TaskCompletionSource _created = new();
     private readonly TaskCompletionSource _started = new();
     private readonly TaskCompletionSource _stopIsDue = new();
@@ -44,10 +45,10 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        // A start may retry for as long as the fault lasts.
-        using (lab.IsDisturbed ? new Alarm(lab.World, subject.Bound, GiveUp) : null)
+        // A start may retry for as long as the fault lasts. A host that is told to stop then cancels it.
+        using (lab.IsDisturbed ? new Alarm(lab.World, subject.Bound, CancelStart) : null)
         {
-            _hasStartFailed = !await CreateAsync() || !await TryStartAsync(cancellationToken);
+            _hasStartFailed = !await CreateAsync() || !await TryStartAsync(_starting.Token);
         }
 
         if (!_hasStartFailed && !_isStopping && _lifecycle.Run is { } run)
@@ -95,7 +96,7 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
 
     public override async Task StopAsync(int way)
     {
-        _isStopping = true;
+        _isStopping = lab.IsEnding = true;
         if (_instance is null)
         {
             // Its creation has failed.
@@ -115,7 +116,7 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
         await _run;
 
         // A host ends its singletons in its disposal, and its own RunAsync always makes both calls.
-        if (Lifecycle.IsHost(_instance) && _disposal is { CanWait: true })
+        if (lab.Machine.Process!.Services.HostStops.Count > 0 || (Lifecycle.IsHost(_instance) && _disposal is { CanWait: true }))
         {
             await CloseAsync();
         }
@@ -127,7 +128,8 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     public override Task CloseAsync() => _closing ??= DisposeAsync();
 
     // A stop must end the work, but may leave timers, connections and files to the disposal.
-    public override bool Owns(LedgerEntry entry) => entry.Kind == LedgerKind.Task || (_disposal is null && _failure is null);
+    public override bool Owns(LedgerEntry entry) => entry.Kind == LedgerKind.Task || (_disposal is null
+        && (_failure is null || (_instance is not null && entry.Kind is LedgerKind.Timer or LedgerKind.Thread or LedgerKind.Watcher)));
 
     public override bool IsAnswer(Exception exception) => false;
 
@@ -163,8 +165,15 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
         }
     }
 
-    private void GiveUp()
+    private void CancelStart()
     {
+        if (_instance is not null && _lifecycle.Start is { HasToken: true } start)
+        {
+            lab.Note("stop", $"the token of {NameOf(start)} is cancelled");
+            _starting.Cancel();
+            return;
+        }
+
         lab.World.Count(UserCounters.NotStarted);
         lab.IsAbandoned = true;
         lab.Machine.Crash();
@@ -212,6 +221,7 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
         {
             lab.World.Count(UserCounters.Failed, _failure is null ? 1 : 0);
             lab.Note("failure", $"{name} throws {exception.GetType().Name}");
+            lab.IsEnding = true;
             _failure ??= $"{name} has thrown {exception.GetType().Name} because of the fault";
             _stopIsDue.TrySetResult();
             return false;
@@ -221,10 +231,9 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     }
 
     // The stop of an object that has failed may throw anything, for example because the start has left a field null.
-    private bool IsCausedByFault(Exception exception) => lab.IsOfServer(exception) || (lab.IsDisturbed && (
-        _isStopping ? _failure is not null || Failures.IsOfInputOrOutput(exception)
-        : _started.Task.IsCompleted ? Failures.IsOfEnvironment(exception)
-        : subject.IsOrdinaryFailure(exception)));
+    private bool IsCausedByFault(Exception exception) => (_isStopping && _failure is not null)
+        || (subject.FailuresIn(lab) is var failures
+            && (failures.IsOfFault(exception) || (lab.IsDisturbed && !_started.Task.IsCompleted && failures.IsRefusal(exception))));
 
     // A failure is reported when it happens, not when the stop finds it.
     private async Task WatchAsync(string name, Func<Task> work)

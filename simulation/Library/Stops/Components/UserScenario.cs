@@ -64,7 +64,7 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Deleg
             options.StopsDuringStart || subject.Lifecycle.Start is not { CanWait: true } ? null
                 : "a stop during the start (set StopsDuringStart)",
             !report.Counters.ContainsKey(UserCounters.Failed) ? null
-                : $"timers, connections and files in {Count(UserCounters.Failed, "plan")} whose fault made the component throw",
+                : $"connections and files in {Count(UserCounters.Failed, "plan")} whose fault made the component throw",
             !report.Counters.ContainsKey(UserCounters.NotStarted) ? null
                 : $"the stop in {Count(UserCounters.NotStarted, "plan")} whose fault kept the start from returning",
             !report.Counters.ContainsKey(UserCounters.Exited) ? null

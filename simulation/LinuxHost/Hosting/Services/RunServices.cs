@@ -15,7 +15,6 @@ using SimGraph.Posix.Sockets;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Services;
 
@@ -37,8 +36,6 @@ internal sealed class RunServices : IProgramOutput, IDisposable
         Machines = new SystemMachines(plan.System, World, World.Harness.Process!.Clock, restarts: null, Boot);
         _verdicts = new ExitVerdicts(World, plan, run.Kernel.Causes);
         _exits = new ExitRules(Machines, _verdicts);
-        var observer = (HarmfulFaults)World.Trace.Observer!;
-        (_verdicts.Faults.HasFaults, observer.Next) = (observer.HasFaults, _verdicts.Faults);
 
         var names = new ServiceNames(Machines);
         run.Kernel.MachinesNamed = names.MachinesNamed;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Suites.Guest.Session.Observations;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix.Causes;
 using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;

@@ -17,11 +17,17 @@ internal interface IInterception
     /// <summary>Begins a fault of system calls, and returns the action that ends it.</summary>
     Action Begin(Faults.MachineFaultKind kind, Machine machine);
 
-    /// <summary>Whether a fault explains an exception of a process, as it would that of a request handler.</summary>
+    /// <summary>Receives each exception that a live process throws, before anything has caught it.</summary>
+    void NoteThrown(Incarnation process, Exception exception);
+
+    /// <summary>Whether a fault or a stop has reached the work that has created an exception. Nothing explains a mistake.</summary>
     bool Explains(Incarnation process, Exception exception);
 
-    /// <summary>Whether a fault has held up a call of the process since a given time.</summary>
-    bool IsDelayed(Incarnation process, TimeSpan since);
+    /// <summary>Whether a fault has failed or held up a call of the process within a time.</summary>
+    bool IsDisturbed(Incarnation process, TimeSpan within);
+
+    /// <summary>Waits until the errors that faults have caused cease, and fails the run if they do not.</summary>
+    Task RecoverAsync();
 
     /// <summary>Adds what only the simulated system knows about a violation.</summary>
     RunResult Explain(RunResult result);

@@ -32,6 +32,13 @@ internal abstract unsafe class StaticFields
     /// <summary>The calls that the rewritten code of the process has not awaited.</summary>
     public UnawaitedCalls Calls => field ??= new();
 
+    /// <summary>The fields that the process has used, with their values, in no particular order.</summary>
+    public IEnumerable<(FieldInfo Field, object? Value)> All =>
+        from state in _classes.Values.OfType<ClassState>()
+        from cell in state.Cells.Index()
+        where cell.Item is not null
+        select (state.Class.Fields[cell.Index], cell.Item.Value?.GetValue(0));
+
     /// <summary>Runs a static constructor, or reads a field, for the real process.</summary>
     public static void RunShared(Action action)
     {
@@ -101,9 +108,8 @@ internal abstract unsafe class StaticFields
     public bool Initialize(RuntimeTypeHandle type) => !IsInSharedInitializer && StateOf(type) is not null;
 
     /// <summary>Returns the values of the fields of an assembly's classes, in no particular order.</summary>
-    public virtual IEnumerable<object?> ValuesIn(Assembly assembly) => _classes.Values
-        .Where(state => state?.Class.Type.Assembly == assembly).SelectMany(static state => state!.Cells)
-        .Select(static cell => cell?.Value?.GetValue(0));
+    public virtual IEnumerable<object?> ValuesIn(Assembly assembly) =>
+        All.Where(one => one.Field.Module.Assembly == assembly).Select(static one => one.Value);
 
     /// <summary>Returns the user's fields that have changed since their static constructors, in no particular order.</summary>
     public IEnumerable<FieldInfo> FindChanged() =>

@@ -4,21 +4,28 @@ namespace SimGraph.Simulation.Kernel.Leaks;
 /// <param name="findings">What the test accepts.</param>
 /// <param name="check">The name of the violations.</param>
 /// <param name="messageOf">Puts leftovers into words.</param>
-internal sealed class LeakVerdict(RunFindings findings, string check, Func<IReadOnlyList<Leftover>, string> messageOf)
+/// <param name="growth">Is called only if something may be a leak, because its answer is costly.</param>
+internal sealed class LeakVerdict(RunFindings findings, string check, Func<IReadOnlyList<Leftover>, string> messageOf, Func<Growth> growth)
 {
     private Violation[] _unawaited = [];
 
     /// <summary>Notes the work that the stop had to await, at the moment when it returns.</summary>
-    public void NoteUnawaited(IEnumerable<Leftover> work) => _unawaited = ViolationsOf(work, isCancelled: true);
+    public void NoteUnawaited(IEnumerable<Leftover> work) =>
+        _unawaited = ViolationsOf(work.Where(static one => !one.EndsByDispose).Select(Judge), isCancelled: true);
 
     /// <param name="left">What is alive when the queued continuations have run.</param>
     /// <param name="ended">What nothing has awaited, and has ended within those continuations.</param>
     public Violation[] Conclude(Leftover[] left, IEnumerable<Leftover> ended)
     {
+        left = Array.ConvertAll(left, Judge);
         foreach (Leftover harmless in left.Where(one => !Array.Exists(left, other => other.IsLeak && other.Name == one.Name)))
         {
-            string reason = harmless.Kind == LeftoverKind.Dormant ? "nothing can resume it" : "belongs to the process";
-            findings.CountHarmless(harmless.Name, reason);
+            findings.CountHarmless(harmless.Name, harmless.Kind switch
+            {
+                LeftoverKind.Dormant => "nothing can resume it",
+                LeftoverKind.Undecided => "a static field keeps it; not checked whether each start adds one",
+                _ => "belongs to the process",
+            });
         }
 
         foreach (Leftover harmless in ended.Where(static one => one.Kind is LeftoverKind.OfPackage or LeftoverKind.Dormant))
@@ -28,17 +35,19 @@ internal sealed class LeakVerdict(RunFindings findings, string check, Func<IRead
 
         return
         [
-            .. ViolationsOf(left.Where(static one => one.IsLeak), isCancelled: false),
+            .. ViolationsOf(left, isCancelled: false),
             .. _unawaited.Where(one => !Array.Exists(left, stays => stays.Name == one.Leak)),
         ];
     }
+
+    private Leftover Judge(Leftover left) => left is { IsLeak: true, Work: not null } ? growth().Judge(left) : left;
 
     // Each has the message of all, with its own work first.
     private Violation[] ViolationsOf(IEnumerable<Leftover> leaks, bool isCancelled)
     {
         bool IsAccepted(string name) => findings.Accepts(name) || (isCancelled && findings.Accepts(RunFindings.NameOfCancelled(name)));
 
-        Leftover[] open = [.. leaks.Where(one => !IsAccepted(one.Name)).OrderBy(static one => one.Kind)];
+        Leftover[] open = [.. leaks.Where(one => one.IsLeak && !IsAccepted(one.Name)).OrderBy(static one => one.Kind)];
         return
         [
             .. from first in open.DistinctBy(static one => one.Name)

@@ -15,6 +15,15 @@ internal sealed record Leftover(string Name, LeftoverKind Kind, object Subject)
     /// <summary>The method that a timer calls.</summary>
     public MethodInfo? Callback { get; init; }
 
+    /// <summary>Its name in a <see cref="Growth"/>; null if it can only be the component's.</summary>
+    public string? Work { get; init; }
+
+    /// <summary>Whether a static field keeps it.</summary>
+    public bool IsKept { get; init; }
+
+    /// <summary>Whether its object can only be ended by a <c>Dispose</c>, which cannot wait.</summary>
+    public bool EndsByDispose { get; init; }
+
     public bool IsLeak => Kind is LeftoverKind.OfUser or LeftoverKind.Resource or LeftoverKind.OfPackage;
 
     private string Text => field ??=
@@ -41,6 +50,9 @@ internal enum LeftoverKind
     /// <summary>A package's method that nothing can resume.</summary>
     Dormant,
 
-    /// <summary>Work that a static field keeps for the whole process.</summary>
+    /// <summary>Work that a further start and stop does not add to.</summary>
     OfProcess,
+
+    /// <summary>Work that a static field keeps, and whose growth is not known.</summary>
+    Undecided,
 }

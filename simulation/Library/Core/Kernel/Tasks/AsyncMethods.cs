@@ -48,9 +48,9 @@ internal sealed class AsyncMethods(Incarnation process)
     }
 
     /// <summary>Returns the async methods that are suspended, and the work of <c>Task.Run</c> that has not begun, oldest first.</summary>
-    public IReadOnlyList<WaitingMethod> Waiting(bool includesDotNet = false) =>
+    public IReadOnlyList<WaitingMethod> Waiting(bool includesDotNet = false, bool isOfProcess = false) =>
     [
-        .. Current().Where(static entry => !entry.Owner.BelongsToProcess)
+        .. Current().Where(entry => entry.Owner.BelongsToProcess == isOfProcess)
             .Select(entry => WaitingMethod.Of(entry.Task, entry.Owner, includesDotNet)).OfType<WaitingMethod>(),
     ];
 

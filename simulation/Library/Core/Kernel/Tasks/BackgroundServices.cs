@@ -42,18 +42,12 @@ internal sealed class BackgroundServices(Incarnation process)
         }
     }
 
-    /// <summary>Whether a fault has failed a service while its host was stopping on request, so that the failure ends nothing.</summary>
-    public bool HasFailedInStop(Exception exception) => exception is AggregateException all ? all.InnerExceptions.All(HasFailedInStop)
-        : process.StopRequest.IsCancellationRequested && IsHostStopping && process.World.FaultCounts.Count > 0
-            && _started.Exists(service => service.Failure == exception)
-            && process.World.Tasks?.IsExplained?.Invoke(process, exception) is true;
-
     /// <summary>Fails the run if a service has failed.</summary>
     public void Check()
     {
         foreach (Started service in _started)
         {
-            if (EndHost && service.Failure is { } failure)
+            if (EndHost && service.Failure is { } failure && !process.IsExcused(failure))
             {
                 process.World.ReportCaught(process, service.Name, failure);
             }

@@ -30,12 +30,6 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
     public UnobservedExceptions Unobserved { get; } = new(world);
 
-    /// <summary>Receives each exception that a live process throws, before anything has caught it, and judges it.</summary>
-    public Action<Incarnation, Exception>? Thrown { get; set; }
-
-    /// <summary>Tells whether a fault explains an exception that <see cref="Thrown"/> has received.</summary>
-    public Func<Incarnation, Exception, bool>? IsExplained { get; set; }
-
     /// <summary>Whether a new task was announced, and not yet received.</summary>
     public bool ExpectsTask => _creator.Process is not null;
 
@@ -128,7 +122,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
             _assertion ??= process.Machine != world.Harness && Assertions.IsFailure(exception)
                 ? (exception, process.Machine, world.Now) : null;
             _mistakes.NoteThrown(process, exception);
-            (Thrown ?? SwallowedExceptions.Watch)(process, exception);
+            world.Interceptor?.NoteThrown(process, exception);
         }
     }
 
@@ -178,14 +172,16 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     /// <summary>Reports an exception that nothing can observe any more. Call it when the run has ended without a violation.</summary>
     public void Conclude()
     {
+        List<Exception> pending = [];
         foreach (Incarnation process in LiveProcesses())
         {
             process.Services.Check();
+            pending.AddRange(process.AsyncMethods.Unobserved().Select(static failure => failure.Exception));
             process.AsyncMethods.HandOver(Unobserved);
         }
 
         _thrown = default;
-        Unobserved.Conclude();
+        Unobserved.Conclude(pending);
         _mistakes.Conclude();
         if (_assertion is var (assertion, machine, at))
         {
@@ -203,6 +199,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     {
         owner.Incarnation.AsyncMethods.Add(task, owner);
         _owners?[task] = owner;
+        (owner.BelongsToProcess ? null : owner.Incarnation.Watch)?.Note(task);
         if (!owner.Incarnation.Machine.CallsAreAwaited)
         {
             _unrestricted.Add(owner.Incarnation);

@@ -25,7 +25,8 @@ internal sealed class UnobservedExceptions(World world)
     /// <summary>Clears an exception that is thrown again, as by an await of its task.</summary>
     public void Acquit(Exception exception) => _suspects.Remove(exception);
 
-    public void Conclude()
+    /// <param name="pending">The exceptions in the tasks of the processes that still run.</param>
+    public void Conclude(IReadOnlyList<Exception> pending)
     {
         if (_suspects.Count == 0)
         {
@@ -39,6 +40,11 @@ internal sealed class UnobservedExceptions(World world)
             if (Abandoned.TryGetValue(exception, out StrongBox<bool>? isAbandoned) && isAbandoned.Value)
             {
                 world.ReportUnobserved(owner, exception);
+            }
+
+            if (world.Violation is null && pending.Contains(exception))
+            {
+                FailedTasks.JudgeKept(owner.Incarnation, exception);
             }
         }
     }

@@ -1,6 +1,8 @@
 // What a static constructor starts belongs to the process, and so does all that this work starts later. The mark for that flows with the
 // execution context. A mark on the thread would also cover the continuation of a test that awaits such work.
 
+using SimGraph.Simulation.Kernel.Leaks;
+
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>The tasks that the threads of a schedule have created or queued, also inside .NET and packages.</summary>
@@ -15,6 +17,9 @@ internal sealed class ScheduleTasks
     /// <summary>Whether the work that the calling code starts belongs to the process.</summary>
     internal bool IsForProcess => _initializers.Value > 0;
 
+    /// <summary>Records the work that the schedule begins; null unless it repeats the function of the test.</summary>
+    internal GrowthWatch? Watch { get; set; }
+
     /// <summary>Notes that the calling code enters a static constructor (1), or leaves it (-1).</summary>
     internal void CountInitializer(int change) => _initializers.Value += change;
 
@@ -23,6 +28,11 @@ internal sealed class ScheduleTasks
         if (!IsForProcess)
         {
             _tasks.Add(task);
+            if (Watch is not null)
+            {
+                using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
+                Watch.Note(task);
+            }
         }
     }
 }

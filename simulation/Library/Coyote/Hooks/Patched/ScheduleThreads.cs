@@ -42,6 +42,7 @@ internal sealed class ScheduleThreads(Schedule schedule)
         }
 
         _started.Add(started);
+        schedule.Tasks.Watch?.Note(started.Body.Method, started, () => !started.HasEnded);
         started.Start(schedule.Runtime);
         if (!caller.IsAtomic)
         {

@@ -76,6 +76,8 @@ internal sealed class ScheduleTime
         return _clock.CreateOvertakingTimer(callback, stall, source);
     }
 
+    internal bool IsSet(object timer) => Array.Exists(_clock.SetTimers(), set => set.Timer == timer);
+
     /// <summary>Advances to the earliest timers, and returns their callbacks.</summary>
     internal Action[] Advance(bool isOvertaking)
     {

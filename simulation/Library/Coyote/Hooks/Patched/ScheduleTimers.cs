@@ -30,6 +30,7 @@ internal sealed class ScheduleTimers(Schedule schedule)
             IsOfDotNet = IdleTimers.IsOfDotNet(timer, state),
         };
         ITimer backing = _timers[timer] = schedule.Time.CreateTimer(() => Fire(source), schedule.Time.LongestStall, source);
+        schedule.Tasks.Watch?.Note((timer, source.Callback, state), () => schedule.Time.IsSet(timer));
         return backing.Change(RuntimeTimers.TimeOf(dueMilliseconds), RuntimeTimers.TimeOf(periodMilliseconds));
     }
 

@@ -6,6 +6,7 @@ using SimGraph.Posix;
 using SimGraph.Posix.Faults;
 using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Exceptions;
 
 namespace SimGraph.Hosting.Guest.Systems;
 
@@ -30,7 +31,7 @@ internal sealed class ExitRules(SystemMachines machines, ExitVerdicts verdicts)
 
         // The errors that its clients now meet have the same cause.
         ProgramCauses causes = process.Causes;
-        causes.EndedBy ??= CauseOf(replica, process, exit) ?? causes.RestartedBy ?? causes.Run.Add("exit", process.Machine);
+        causes.EndedBy ??= CauseOf(replica, process, exit) ?? causes.RestartedBy ?? causes.Run.Add(RunCauses.Exit, process.Machine);
         string cause = exit.Failure is { } failure ? $" by {Describe(failure).Summarize()}"
             : string.Create(CultureInfo.InvariantCulture, $" with code {exit.Code}");
         verdicts.Tolerate($"exit of {replica.Service.Name}{cause}, {reason}");

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Suites.Model;
 using SimGraph.Rules.Coverage;
 using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Outcomes;
+using SimGraph.Simulation.Kernel.Exceptions;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;
 

@@ -6,6 +6,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Session;
 using SimGraph.Rules.Exceptions;
 using SimGraph.Rules.Outcomes;
+using SimGraph.Simulation.Kernel.Exceptions;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;
 

@@ -7,10 +7,10 @@ using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Posix;
+using SimGraph.Posix.Causes;
 using SimGraph.Posix.Faults;
 using SimGraph.Posix.Sockets;
 using SimGraph.Runtime;
@@ -72,7 +72,7 @@ internal sealed class HostedProcess : MachineProgram
         Timing = new ProcessTiming(machine, threads.Scheduling);
         BusyLoops = new BusyLoops(machine, threads);
         Races = new RaceFinder(this, threads);
-        Trails = new WorkTrails(this);
+        Trails = new HostedTrails(this);
         Causes.Results = Trails;
         OwnCode = new OwnCode(command.Program, assemblies);
         Exceptions = new ExceptionCauses(Trails.Origins, OwnCode.Contains);
@@ -135,7 +135,7 @@ internal sealed class HostedProcess : MachineProgram
 
     public ProcessActivity Activity { get; } = new();
 
-    public WorkTrails Trails { get; }
+    public HostedTrails Trails { get; }
 
     public ExceptionCauses Exceptions { get; }
 

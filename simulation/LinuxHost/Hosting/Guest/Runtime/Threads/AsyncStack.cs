@@ -36,9 +36,4 @@ internal static class AsyncStack
             };
         }
     }
-
-    public static bool IsInWhenAny(Task task) =>
-        Continuation.GetValue(task) is var next && (next is List<object?> several ? several.Exists(IsWhenAny) : IsWhenAny(next));
-
-    private static bool IsWhenAny(object? next) => next?.GetType().Name is "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1";
 }

@@ -3,8 +3,8 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Patching;
+using SimGraph.Posix.Causes;
 using static SimGraph.Simulation.Kernel.RuntimeMembers;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

@@ -5,8 +5,8 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Patching;
+using SimGraph.Posix.Causes;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 

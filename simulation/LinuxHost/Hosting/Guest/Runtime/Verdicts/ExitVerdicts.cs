@@ -7,6 +7,7 @@ using SimGraph.Posix;
 using SimGraph.Posix.Faults;
 using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Exceptions;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 
@@ -20,15 +21,12 @@ internal class ExitVerdicts(World world, HostedPlan plan, RunCauses causes)
 
     private readonly HashSet<string> _tolerated = new(StringComparer.Ordinal);
 
-    /// <summary>The caller lets it observe the trace.</summary>
-    public FaultLog Faults => field ??= new(world, causes, OnFault);
-
     /// <summary>The machines whose programs are expected to end: the workload and the check.</summary>
     protected IReadOnlyList<string> Workload { get; } =
         [.. plan.System.Services.Where(service => SystemPlan.IsTest(plan.System, service)).SelectMany(SystemPlan.MachinesOf)];
 
     /// <summary>Whether there has been a fault that can make an operation fail.</summary>
-    public bool HasFaults => Faults.HasFaults;
+    public bool HasFaults => causes.HasFaults;
 
     /// <param name="process">A process that has exited by itself.</param>
     /// <param name="exit">How it has exited.</param>
@@ -71,10 +69,6 @@ internal class ExitVerdicts(World world, HostedPlan plan, RunCauses causes)
 
     /// <summary>Returns how the user can switch a check off; empty if there is no way.</summary>
     protected virtual string HowToIgnore(string check) => string.Empty;
-
-    protected virtual void OnFault()
-    {
-    }
 
     protected void Count(string prefix, string kind)
     {

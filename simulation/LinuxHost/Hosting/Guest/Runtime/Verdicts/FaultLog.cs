@@ -1,15 +1,11 @@
 using System.Globalization;
 using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 
 /// <summary>Remembers the faults of a run that can make an operation fail or time out.</summary>
-/// <param name="world">The world of the run.</param>
-/// <param name="causes">Receives the events of machines.</param>
-/// <param name="injected">Called for each fault.</param>
-internal sealed class FaultLog(World world, RunCauses causes, Action injected) : HarmfulFaults
+internal sealed class FaultLog
 {
     private const int EntriesMax = 1 << 14;
     private const int ListedMax = 3;
@@ -32,39 +28,12 @@ internal sealed class FaultLog(World world, RunCauses causes, Action injected) :
         return texts.Count == 0 ? null : $"faults of {machine.Name}: {string.Join(", ", texts)}";
     }
 
-    public override void OnFault(string kind)
+    public void Add(FaultMark fault)
     {
-        base.OnFault(kind);
-        injected();
-    }
-
-    public override void OnEvent(TraceKind kind, Machine? machine, long first, long second)
-    {
-        string? name = kind switch
+        _entries.Enqueue((fault.Machine, fault.Kind, fault.At));
+        if (_entries.Count > EntriesMax)
         {
-            TraceKind.Crash => "crash",
-            TraceKind.PowerLoss => "power loss",
-            TraceKind.StopRequested => "stop",
-            TraceKind.Pause => RunCauses.Pause,
-
-            // A fault is counted, by name, just before its event.
-            TraceKind.Fault => Counted,
-            _ => null,
-        };
-        if (machine is null)
-        {
-            return;
-        }
-
-        causes.OnEvent(kind, machine, first, second, name);
-        if (name is not null)
-        {
-            HasFaults = true;
-            _entries.Enqueue((machine, name, world.Now));
-            if (_entries.Count > EntriesMax)
-            {
-                _entries.Dequeue();
-            }
+            _entries.Dequeue();
         }
     }
 }

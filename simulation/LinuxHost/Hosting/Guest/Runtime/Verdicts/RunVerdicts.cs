@@ -21,6 +21,7 @@ internal sealed class RunVerdicts : ExitVerdicts
     private readonly NativeMachines _natives;
     private readonly ThreadControl _threads;
     private readonly RunCauses _causes;
+    private readonly FaultLog _faults = new();
     private readonly HangWatch _hangs;
     private readonly RunWatchdog.Run _limits;
 
@@ -37,7 +38,9 @@ internal sealed class RunVerdicts : ExitVerdicts
         : base(world, request.Plan, causes)
     {
         (_world, _plan, _processes, _natives, _threads) = (world, request.Plan, processes, natives, threads);
-        (world.Trace.Observer, _causes) = (Faults, causes);
+        (world.Trace.Observer, _causes) = (causes, causes);
+        causes.Injected += _faults.Add;
+        causes.Counted += CheckProgress;
         _hangs = new HangWatch(world, processes, natives, Workload);
         _limits = RunWatchdog.Watch(
             world, threads, natives.Activity, parent,
@@ -112,10 +115,8 @@ internal sealed class RunVerdicts : ExitVerdicts
 
     protected override string HowToIgnore(string check) => $"`--ignore {check}` allows that";
 
-    protected override void OnFault() => CheckProgress();
-
     private IEnumerable<string> WaitsOf(MachineProgram program) => program is HostedProcess process
-        ? new WaitReport(process, _threads, Faults).Waits() : NativeWaitReport.Waits((NativeProgram)program);
+        ? new WaitReport(process, _threads, _faults).Waits() : NativeWaitReport.Waits((NativeProgram)program);
 
     private void OnStep(HostedProcess process)
     {

@@ -1,7 +1,7 @@
 // Frameworks report a failure as text, so the exception itself is found by its type and message.
 
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix.Causes;
 using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 

@@ -9,10 +9,9 @@
 using System.Diagnostics;
 using SimGraph.Posix.Faults;
 using SimGraph.Posix.Files;
-using SimGraph.Rules.Exceptions;
-using SimGraph.Rules.Outcomes;
+using SimGraph.Simulation.Kernel.Exceptions;
 
-namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+namespace SimGraph.Posix.Causes;
 
 /// <summary>Decides which fault explains an exception. It is used between steps, where the program does not notice.</summary>
 /// <param name="origins">The live list of the process's exceptions, oldest first.</param>
@@ -45,6 +44,15 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
         return otherwise;
     }
 
+    /// <summary>Whether no fault can explain the exception.</summary>
+    public bool IsMistake(Exception exception) => Misuse.Flatten(exception).Any(one => one switch
+    {
+        // File.Exists hides a failed stat, so the file then seems to be missing.
+        _ when FileErrors.IsOrdinary(one) => OriginOf(one)?.Trail.Fault?.Kind != "stat-error",
+        _ when ProgrammingErrors.IsConflict(one) => OriginOf(one)?.Trail.Fault?.Kind != RunCauses.Refusal,
+        _ => Misuse.Is(one) || ProgrammingErrors.IsRejectedStatement(one),
+    });
+
     private static IEnumerable<Type> TypesIn(Exception exception) =>
         new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()?.DeclaringType).OfType<Type>();
 
@@ -58,14 +66,6 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
     };
 
     private ExceptionOrigin? OriginOf(Exception exception) => origins.LastOrDefault(origin => origin.Exception == exception);
-
-    private bool IsMistake(Exception exception) => Misuse.Flatten(exception).Any(one => one switch
-    {
-        // File.Exists hides a failed stat, so the file then seems to be missing.
-        _ when FileErrors.IsOrdinary(one) => OriginOf(one)?.Trail.Fault?.Kind != "stat-error",
-        _ when ProgrammingErrors.IsConflict(one) => OriginOf(one)?.Trail.Fault?.Kind != RunCauses.Refusal,
-        _ => Misuse.Is(one) || ProgrammingErrors.IsRejectedStatement(one),
-    });
 
     private FaultMark? Of(Exception exception, int replacements)
     {

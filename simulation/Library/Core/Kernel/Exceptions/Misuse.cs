@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using System.Runtime.ExceptionServices;
 
-namespace SimGraph.Rules.Outcomes;
+namespace SimGraph.Simulation.Kernel.Exceptions;
 
 /// <summary>Recognizes the exceptions with which the runtime reports a mistake of the program, such as a null reference.</summary>
 internal static class Misuse
@@ -18,7 +19,11 @@ internal static class Misuse
         or ArrayTypeMismatchException or NotImplementedException or NotSupportedException or UnreachableException or MemberAccessException
         or TypeLoadException or SynchronizationLockException or LockRecursionException or SemaphoreFullException
         || (exception.GetType() == typeof(InvalidOperationException)
-            && exception.Source is "System.Linq" or "System.Collections" or "System.Private.CoreLib");
+            && ThrowerOf(exception)?.Assembly.GetName().Name is "System.Linq" or "System.Collections" or "System.Private.CoreLib");
+
+    /// <summary>Returns the class that has first thrown an exception; null if its creator has only put it into a task.</summary>
+    public static Type? ThrowerOf(Exception exception) =>
+        exception.TargetSite?.DeclaringType is var type && type != typeof(ExceptionDispatchInfo) ? type : null;
 
     /// <summary>See <c>RequestError.IsUnrelated</c>.</summary>
     /// <param name="exception">The exception that has failed a request.</param>

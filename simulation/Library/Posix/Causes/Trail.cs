@@ -1,7 +1,7 @@
 using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+namespace SimGraph.Posix.Causes;
 
 /// <summary>The outcome of the latest operation of some work. It passes to continuations and woken threads.</summary>
 internal sealed record Trail

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Posix.Faults;
 
-namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+namespace SimGraph.Posix.Causes;
 
 /// <summary>The circumstances in which a timer of the runtime was set.</summary>
 internal sealed class TimerStart

@@ -1,16 +1,18 @@
 // The calls arrive on the threads of the program. They must not hash its objects or run its code, because the program could see that.
 
-using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Threads;
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using SimGraph.Posix.Faults;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Tasks;
 
-namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+namespace SimGraph.Posix.Causes;
 
 /// <summary>Carries the marks of faults from the calls and timeouts of a .NET process to the exceptions that it creates.</summary>
-internal sealed class WorkTrails(HostedProcess process) : ICallResults
+/// <remarks>Each engine passes <see cref="Current"/> to the work that the calling work queues or wakes.</remarks>
+internal abstract class WorkTrails(ProgramCauses causes) : ICallResults
 {
     private const int OriginsMax = 2048;
     private const int WitnessesMax = 128;
@@ -24,17 +26,9 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
     public IReadOnlyList<ExceptionOrigin> Origins => _origins;
 
     /// <summary>The trail of the calling thread. The simulator's own calls have none.</summary>
-    public Trail Current
-    {
-        get => Self?.Trail ?? Trail.Empty;
-        private set => Self?.Trail = value;
-    }
+    public abstract Trail Current { get; set; }
 
-    private HostedThread? Self => Caller.Process == process ? ThreadControl.Self : null;
-
-    private ProgramCauses Causes => process.Causes;
-
-    private TimeSpan Now => Causes.Now;
+    private TimeSpan Now => causes.Now;
 
     public void OnFailure(FaultMark? cause) => Current = new Trail { HasFailed = true, Fault = cause };
 
@@ -53,7 +47,7 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
     {
         if (hasFailed)
         {
-            OnFailure(Causes.LocalError);
+            OnFailure(causes.LocalError);
         }
         else if (Current is { Handled: not null, Fault: { } fault } && fault.IsOf("disk."))
         {
@@ -62,29 +56,27 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
         }
     }
 
-    public void OnTimerSet(object timer, int milliseconds)
+    /// <summary>Returns what the engine must keep with the timer until it fires.</summary>
+    /// <param name="stack">See <see cref="TimerStart.Stack"/>.</param>
+    public TimerStart OnTimerSet(StackTrace? stack = null)
     {
         Trail trail = Current;
-        var start = new TimerStart
-        {
-            At = Now,
-            Trail = trail.Timers is [] ? trail : trail with { Timers = [] },
-            Stack = CoreLibrary.StartOf(timer) is { } earlier ? earlier.Stack : process.TimerStacks?.Capture(timer, milliseconds),
-        };
-        CoreLibrary.SetStart(timer, start);
+        var start = new TimerStart { At = Now, Trail = trail.Timers is [] ? trail : trail with { Timers = [] }, Stack = stack };
         Current = trail with { Timers = [.. trail.Timers.AsSpan(trail.Timers.Length == TimersMax ? 1 : 0), start] };
+        return start;
     }
 
-    public void OnTimerFired(object timer)
+    /// <param name="start">Null if the timer was set outside the process.</param>
+    /// <param name="state">The argument of its callback.</param>
+    public void OnTimerFired(TimerStart? start, object? state)
     {
         Current = Trail.Empty;
-        if (CoreLibrary.StartOf(timer) is not { } start)
+        if (start is null)
         {
             return;
         }
 
-        object? state = CoreLibrary.StateOfTimer(timer);
-        if (Causes.Run.Latest is null || IsSleep(state))
+        if (causes.Run.Latest is null || IsSleep(state))
         {
             Current = start.Trail;
         }
@@ -106,7 +98,9 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
             return;
         }
 
-        foreach (Type type in AsyncFrame.IsRuntimeTask(method.GetType()) ? TypesIn(method) : [method.GetType().GenericTypeArguments[^1]])
+        List<Type> types = !RuntimeAsyncFrame.IsTask(method.GetType()) ? [method.GetType().GenericTypeArguments[^1]]
+            : Unsimulated(() => RuntimeAsyncFrame.In(method).ConvertAll(static frame => frame.Method.DeclaringType!));
+        foreach (Type type in types)
         {
             _witnesses.RemoveAll(known => known.Method == type || Now - known.Fault.At > FaultMark.Lifetime);
             if (_witnesses.Count == WitnessesMax)
@@ -116,15 +110,13 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
 
             _witnesses.Add((type, fault));
         }
-
-        static List<Type> TypesIn(Task task) => Caller.Unsimulated(() => AsyncFrame.In(task).ConvertAll(static frame => frame.Type));
     }
 
     /// <summary>Called before the constructor of the exception has run.</summary>
     public void OnCreated(Exception exception)
     {
         // The simulated kernel also creates exceptions on the threads of programs.
-        if (Causes.Run.Latest is null || exception is NetworkException or DiskException)
+        if (causes.Run.Latest is null || exception is NetworkException or DiskException)
         {
             return;
         }
@@ -137,26 +129,38 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
         TimeSpan lately = Now - FaultMark.ReactionTime;
         _origins.Add(new ExceptionOrigin(exception, Now, Current)
         {
-            Delay = Causes.EndedBy ?? _cancellation?.Since(lately) ?? FaultTrail.OfWait(Causes, lately) ?? Causes.ClockJump?.Since(lately),
-            Error = Causes.EndedBy ?? Causes.ErrorWithin(FaultMark.ReactionTime),
-            Answer = Current.Answer is { } answer ? FaultTrail.OfAnswer(Causes, answer.Server, countsDelays: true) : null,
+            Delay = causes.EndedBy ?? _cancellation?.Since(lately) ?? FaultTrail.OfWait(causes, lately) ?? causes.ClockJump?.Since(lately),
+            Error = causes.EndedBy ?? causes.ErrorWithin(FaultMark.ReactionTime),
+            Answer = Current.Answer is { } answer ? FaultTrail.OfAnswer(causes, answer.Server, countsDelays: true) : null,
             Clients = ListClients(lately),
-            Witnesses = _witnesses.ConvertAll(known => (known.Method, known.Fault, Causes.PeerOf(known.Fault.Peer!).Outage is not null)),
+            Witnesses = _witnesses.ConvertAll(known => (known.Method, known.Fault, causes.PeerOf(known.Fault.Peer!).Outage is not null)),
         });
         Current = Current with { Handled = exception };
     }
 
     public void OnRethrow(Exception exception)
     {
-        if (Causes.Run.Latest is not null && Current.Handled != exception)
+        if (causes.Run.Latest is not null && Current.Handled != exception)
         {
             Current = Current with { Handled = exception };
         }
     }
 
+    /// <summary>Whether <c>Task.WhenAny</c> waits for a task.</summary>
+    public static bool IsInWhenAny(Task task) =>
+        ContinuationOf(task) is var next && (next is List<object?> several ? several.Exists(IsWhenAny) : IsWhenAny(next));
+
+    /// <summary>Calls .NET without the program noticing.</summary>
+    protected abstract T Unsimulated<T>(Func<T> call);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "m_continuationObject")]
+    private static extern ref object? ContinuationOf(Task task);
+
+    private static bool IsWhenAny(object? next) => next?.GetType().Name is "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1";
+
     // The end of a delay is a timeout only if it competes with other work.
     private static bool IsSleep(object? state) => state is Task delay
-        ? delay.GetType().Name is "DelayPromise" or "DelayPromiseWithCancellation" && !AsyncStack.IsInWhenAny(delay)
+        ? delay.GetType().Name is "DelayPromise" or "DelayPromiseWithCancellation" && !IsInWhenAny(delay)
         : state?.GetType().DeclaringType == typeof(PeriodicTimer);
 
     private FaultMark? ExplainTimeout(TimerStart start)
@@ -164,8 +168,8 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
         // Work that has spent its time on one call does not depend on what else the process waits for.
         FaultMark? cause = start is { HasOtherCalls: false, Call: { WaitingSince: { } since } call }
             && !DelayLog.Matters((since - start.At).Duration(), Now - start.At)
-            ? FaultTrail.OfCall(Causes, call.Peer, start.At)
-            : FaultTrail.OfWait(Causes, start.At) ?? Causes.Peers.Find(IsReconnecting)?.Outage;
+            ? FaultTrail.OfCall(causes, call.Peer, start.At)
+            : FaultTrail.OfWait(causes, start.At) ?? causes.Peers.Find(IsReconnecting)?.Outage;
         return cause is null ? null : cause with { At = Now };
     }
 
@@ -175,12 +179,12 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
     private List<(Type, FaultMark?)> ListClients(TimeSpan lately)
     {
         List<(Type, FaultMark?)> clients = [];
-        foreach (PeerCauses peer in Causes.Peers.FindAll(static peer => peer.Clients.Count > 0))
+        foreach (PeerCauses peer in causes.Peers.FindAll(static peer => peer.Clients.Count > 0))
         {
             // A complete response has the content that the server intended, so a delay does not explain an exception about it.
             FaultMark? fault = Current.Answer is { } answer && answer.Server == peer.Machine
-                ? peer.Outage?.Since(answer.At) ?? FaultTrail.OfAnswer(Causes, peer.Machine, countsDelays: false)
-                : peer.Outage ?? FaultTrail.OfCall(Causes, peer, lately);
+                ? peer.Outage?.Since(answer.At) ?? FaultTrail.OfAnswer(causes, peer.Machine, countsDelays: false)
+                : peer.Outage ?? FaultTrail.OfCall(causes, peer, lately);
             peer.Clients.ForEach(client => clients.Add((client, fault)));
         }
 

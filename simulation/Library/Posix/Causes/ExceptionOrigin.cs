@@ -1,6 +1,6 @@
 using SimGraph.Posix.Faults;
 
-namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+namespace SimGraph.Posix.Causes;
 
 /// <summary>The faults that could reach the code that created an exception, at that moment.</summary>
 /// <param name="Exception">The exception.</param>

@@ -1,0 +1,137 @@
+// A library often starts a timer or a loop when it is first used. The first component happens to cause that, but cannot end it. No shape of
+// a static field tells such work from a leak, but a second component does: it starts a leak again.
+//
+// So one process starts, uses and stops a component three times, and rests after each of these cycles. The first two may fill pools and
+// create singletons. What counts is whether the last cycle begins the work, and not whether it leaves it: work that outlives only a rare
+// stop must not pass for the process's. Work that also begins while the process rests, such as the job of a singleton's timer, is compared
+// by its amount, and so are connections and files.
+
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Tasks;
+
+namespace SimGraph.Simulation.Kernel.Leaks;
+
+/// <summary>Records the work that one process begins in each cycle, for the simulator and for Coyote.</summary>
+internal sealed class GrowthWatch
+{
+    public const int Cycles = 3;
+
+    private const int EventsOfRest = 200;
+
+    private static readonly TimeSpan TimeOfRest = TimeSpan.FromMinutes(65);
+
+    private readonly Dictionary<string, Work> _works = new(StringComparer.Ordinal);
+    private int _cycle;
+
+    /// <summary>Whether the work of the latest stop has had its time to end, so that only what repeats itself begins now.</summary>
+    public bool IsResting { get; set; }
+
+    /// <summary>Notes a new task. One of <c>Task.Run</c> must not have ended.</summary>
+    public void Note(Task task)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        Type? machine = task.GetType().GenericTypeArguments.LastOrDefault(static type => type.IsAssignableTo(typeof(IAsyncStateMachine)));
+        MethodBase? code = machine?.GetMethod(nameof(IAsyncStateMachine.MoveNext), RuntimeMembers.Any)
+            ?? TaskInternals.DelegateOf(task)?.Method ?? WaitingMethod.Of(task, owner: null, includesDotNet: true)?.Method;
+        Note(code, task, () => !task.IsCompleted);
+    }
+
+    /// <summary>Notes that a timer is set.</summary>
+    public void Note((object Timer, Delegate Callback, object? State) source, Func<bool> isSet)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        Note(Resumptions.CallbackOf(source.Callback, source.State), source.Timer, isSet);
+    }
+
+    /// <param name="code">The method of a task, a timer or a thread; null for one of no interest.</param>
+    /// <param name="instance">That object.</param>
+    /// <param name="isAlive">Returns whether it can still act.</param>
+    public void Note(MethodBase? code, object instance, Func<bool> isAlive)
+    {
+        if (code?.DeclaringType is null || _cycle == Cycles)
+        {
+            return;
+        }
+
+        Work work = WorkOf(WaitingMethod.NameOf(code));
+        bool isNew = work.Seen.Add(instance);
+        work.Alive[instance] = isAlive;
+        work.IsMethod &= instance is Task;
+        (work.BegunIn, work.RestedIn) = isNew && IsResting ? (work.BegunIn, _cycle) : (isNew ? _cycle : work.BegunIn, work.RestedIn);
+        if (IsResting)
+        {
+            work.Count(_cycle);
+        }
+    }
+
+    /// <param name="resources">The name of each open connection, file and similar resource.</param>
+    public void EndCycle(params IEnumerable<string> resources)
+    {
+        foreach ((string name, int count) in resources.CountBy(static name => name))
+        {
+            WorkOf(name).Most[_cycle] = count;
+        }
+
+        _works.Values.ToList().ForEach(work => work.Count(_cycle));
+        (IsResting, _cycle) = (false, _cycle + 1);
+    }
+
+    /// <summary>Lets a simulated process rest, and then ends the cycle.</summary>
+    public async Task EndCycleAsync(Incarnation process)
+    {
+        await PassAsync(process.World);
+        IsResting = true;
+        await PassAsync(process.World);
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        EndCycle(process.Ledger.Snapshot()
+            .Where(static entry => !entry.BelongsToProcess && entry.Kind is not (LedgerKind.Task or LedgerKind.Timer or LedgerKind.Thread))
+            .Select(static entry => entry.StableName));
+    }
+
+    public Growth Conclude() => new(_works.ToDictionary(static one => one.Key, static one => one.Value.Repetition));
+
+    private static async Task PassAsync(World world)
+    {
+        TimeSpan end = world.Now + TimeOfRest;
+        for (int events = 0; events < EventsOfRest && world.Now < end; events++)
+        {
+            await Alarm.WaitAsync(world, StopPolicy.Instant);
+            long rest = (end - world.Now).Ticks;
+            await Alarm.WaitAsync(world, new TimeSpan(world.Scheduler.HasEventWithin(rest) ? world.Scheduler.TicksToNextEvent : rest));
+        }
+    }
+
+    private Work WorkOf(string name) => _works.GetValueOrDefault(name) ?? (_works[name] = new Work());
+
+    private sealed class Work
+    {
+        private const int Last = Cycles - 1;
+
+        public HashSet<object> Seen { get; } = new(ReferenceEqualityComparer.Instance);
+
+        public Dictionary<object, Func<bool>> Alive { get; } = new(ReferenceEqualityComparer.Instance);
+
+        /// <summary>For each cycle, the largest number that was alive during the rest.</summary>
+        public int[] Most { get; } = new int[Cycles];
+
+        public bool IsMethod { get; set; } = true;
+
+        /// <summary>The latest cycle in which one has begun before the rest.</summary>
+        public int BegunIn { get; set; } = -1;
+
+        /// <summary>The latest cycle in which one has begun during the rest.</summary>
+        public int RestedIn { get; set; } = -1;
+
+        public Repetition Repetition => Most[Last] > Most[Last - 1] ? Repetition.Multiplies
+            : BegunIn < Last || RestedIn == Last ? Repetition.Never
+            : IsMethod ? Repetition.Ends : Repetition.Multiplies;
+
+        public void Count(int cycle)
+        {
+            Alive.Where(static one => !one.Value()).ToList().ForEach(one => Alive.Remove(one.Key));
+            Most[cycle] = Math.Max(Most[cycle], Alive.Count);
+        }
+    }
+}
