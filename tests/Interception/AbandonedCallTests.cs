@@ -16,15 +16,19 @@ public sealed class AbandonedCallTests
     [InlineData("user", "unhandled.HttpRequestException")]
     public void A_fault_excuses_only_the_task_of_a_package(string caller, string? expected)
     {
+        Exception? refusal = null;
+
         // Fails before its first wait, as a query does whose connection is already broken.
         async ValueTask<string> FetchAsync()
         {
             await Task.CompletedTask;
-            throw caller == "unexplained" ? new InvalidDataException() : new HttpRequestException("connection lost");
+            throw caller == "unexplained" ? new InvalidDataException() : new HttpRequestException("connection lost", refusal);
         }
 
         async Task HandleAsync(HybridCache cache)
         {
+            using var store = new HttpClient();
+            refusal = caller == "unexplained" ? null : await Record.ExceptionAsync(() => store.GetAsync("http://store/"));
             using var patience = new CancellationTokenSource();
             _ = caller == "user" ? FetchAsync().AsTask() : null;
             ValueTask<string> value = cache.GetOrCreateAsync(

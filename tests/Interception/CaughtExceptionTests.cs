@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Net.WebSockets;
 using System.Reflection;
 using System.Reflection.Emit;
@@ -229,6 +230,12 @@ public sealed class CaughtExceptionTests
     {
         Task WaitAsync(World world)
         {
+            world.AddMachine("store", new()).Boot(static async (_, stop) =>
+            {
+                using var silent = new TcpListener(IPAddress.Any, 80);
+                silent.Start();
+                await Task.Delay(Timeout.Infinite, stop);
+            });
             if (cuts)
             {
                 world.Network.CutAll(world.Machines[0]);
@@ -238,7 +245,7 @@ public sealed class CaughtExceptionTests
         }
 
         Violation? violation = Run(
-            static app => app.MapGet("/", static (CancellationToken aborted) => Task.Delay(Timeout.Infinite, aborted)), WaitAsync,
+            static _ => { }, WaitAsync,
             services => services.AddHostedService<Poller>().Configure<HostOptions>(host => host.BackgroundServiceExceptionBehavior = then));
 
         Assert.Equal(fails ? "unhandled.TaskCanceledException" : null, violation?.Name);
@@ -368,7 +375,7 @@ public sealed class CaughtExceptionTests
         protected override async Task ExecuteAsync(CancellationToken stoppingToken)
         {
             await Task.Delay(1000, stoppingToken);
-            await Http.GetAsync("http://server/", stoppingToken);
+            await Http.GetAsync("http://store/", stoppingToken);
         }
     }
 }

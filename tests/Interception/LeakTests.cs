@@ -20,9 +20,9 @@ public sealed class LeakTests
     private static readonly List<Timer> Registry = [];
 
     [Fact]
-    public void A_static_Lazy_keeps_the_loop_of_its_Task_Run() => Assert.Contains(
+    public void A_run_that_cannot_be_repeated_says_what_a_static_field_keeps() => Assert.Contains(
         After(static () => GC.KeepAlive(Refresh.Value)).Counters.Keys,
-        static name => name.EndsWith("(belongs to the process)", StringComparison.Ordinal));
+        static name => name.EndsWith("not checked whether each start adds one)", StringComparison.Ordinal));
 
     [Fact]
     public void A_static_list_does_not_excuse_a_timer_of_the_user() => Assert.StartsWith(

@@ -97,17 +97,18 @@ public sealed class SwallowedExceptionTests
             static _ => Task.Delay(1000)));
     }
 
-    [Theory]
-    [InlineData("System.Threading.SemaphoreSlim", false, "unhandled.ObjectDisposedException")]
-    [InlineData("System.Net.Sockets.NetworkStream", false, null)]
-    [InlineData("Transaction", true, null)]
-    public void A_failed_call_explains_only_what_it_has_disposed(string disposed, bool namesCause, string? expected)
+    [Fact]
+    public void A_failed_call_does_not_explain_the_use_of_what_it_has_disposed()
     {
         using var http = new HttpClient();
+        var gate = new SemaphoreSlim(1);
         async Task HandleAsync(HttpContext context)
         {
-            Exception? failure = await Record.ExceptionAsync(() => http.GetAsync("http://store/"));
-            throw new ObjectDisposedException(disposed, namesCause ? failure : null);
+            await gate.WaitAsync();
+            using (gate)
+            {
+                await http.GetAsync("http://store/");
+            }
         }
 
         RunResult result = new World(new WorldOptions()).Run(async (world, _) =>
@@ -125,9 +126,10 @@ public sealed class SwallowedExceptionTests
             });
             await Task.Delay(100);
             await http.GetAsync("http://server/");
+            await http.GetAsync("http://server/");
         });
 
-        Assert.Equal(expected, result.Violation?.Name);
+        Assert.Equal("unhandled.ObjectDisposedException", result.Violation?.Name);
     }
 
     [Theory]
@@ -141,16 +143,18 @@ public sealed class SwallowedExceptionTests
         async Task ExecuteAsync(CancellationToken stop)
         {
             await Task.Delay(isInStop ? Timeout.Infinite : 10, stop).ContinueWith(static _ => { }, TaskScheduler.Default);
-            throw failure.StartsWith("call", StringComparison.Ordinal) ? new HttpRequestException("connection lost")
-                : failure == "own" ? new InvalidOperationException() : new OperationCanceledException("cancelled", new TimeoutException());
+            using var http = new HttpClient();
+            await (failure.StartsWith("call", StringComparison.Ordinal) ? http.GetAsync("http://store/", CancellationToken.None)
+                : throw (failure == "own" ? new InvalidOperationException() : new OperationCanceledException("", new TimeoutException())));
         }
 
         RunResult result = new World(new WorldOptions()).Run(async (world, _) =>
         {
-            Machine server = world.AddMachine("server", new());
+            Machine server = world.AddMachine("server", new()), store = world.AddMachine("store", new());
+            store.Boot(static (_, stop) => Task.Delay(Timeout.Infinite, stop));
             if (failure != "call without a fault")
             {
-                world.CountFault("network.reset");
+                store.Crash();
             }
 
             server.Boot((_, stop) =>

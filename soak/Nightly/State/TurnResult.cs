@@ -26,7 +26,9 @@ internal sealed record TurnResult(
     /// <param name="folder">Where the explanations of its failures save their recordings.</param>
     public static TurnResult Of(CampaignReport report, string folder) => new(
         report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(group => SimplestOf(group, report.Scenario, folder))],
-        [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed)
+        [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)],
+        report.HasRequiredProbes ? report.RequiredProbesMissed
+            : [.. report.ProbesMissed.Where(name => report.Probes[name].Kind != ProbeKind.Always)])
     {
         Counters = Premises.Sum(report.CountersAndFaults().Concat(SessionWarnings.Of(report)).Concat(
             HistoryCounters.NeedsOf(report.Counters).Select(need => Premises.Of(need.IsMet, $"in {report.Scenario}, {need.Otherwise}")))),

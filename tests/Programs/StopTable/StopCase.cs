@@ -44,7 +44,14 @@ internal sealed record StopCase(string Name, StopVerdict Verdict, string? Work, 
         new("Loop_of_a_static_Lazy", StopVerdict.Sound, null, static () => new Client(static _ => GC.KeepAlive(Cache.Loop.Value))),
     ];
 
-    public static TheoryData<string> Names => [.. All.Select(static row => row.Name)];
+    /// <summary>The rows that only a second start in one process decides, which <c>simgraph test</c> does not make.</summary>
+    public static StopCase[] Repeated =>
+    [
+        new("Timer_in_a_static_field", StopVerdict.Leak, "Pulse.Beat", static () => new Client(static _ => Pulse.Replace())),
+        new("Singleton_without_a_Lazy", StopVerdict.Sound, null, static () => new Client(static _ => Rates.Use())),
+    ];
+
+    public static TheoryData<string> Names => [.. All.Concat(Repeated).Select(static row => row.Name)];
 
     /// <summary>
     /// The failing rows that <c>simgraph test</c> lets pass. It accepts work that only ends, and follows only the user's own methods.
@@ -54,7 +61,7 @@ internal sealed record StopCase(string Name, StopVerdict Verdict, string? Work, 
 
     private static TimeSpan Period => TimeSpan.FromSeconds(3);
 
-    public static StopCase Named(string name) => All.Single(row => row.Name == name);
+    public static StopCase Named(string name) => All.Concat(Repeated).Single(row => row.Name == name);
 
     public static Task StartAsync(object component, CancellationToken cancellation) =>
         component is IHost host ? host.StartAsync(cancellation) : ((IHostedService)component).StartAsync(cancellation);
@@ -239,6 +246,38 @@ internal sealed record StopCase(string Name, StopVerdict Verdict, string? Work, 
     private static class Clock
     {
         public static readonly Timer Timer = new(static _ => { }, null, Period, Period);
+    }
+
+    private static class Pulse
+    {
+        private static Timer? _latest;
+
+        public static void Replace() => GC.KeepAlive(_latest = new Timer(Beat, null, Period, Period));
+
+        private static void Beat(object? state) => GC.KeepAlive(_latest);
+    }
+
+    // No field keeps its loop, nor the job that the loop starts again and again.
+    private static class Rates
+    {
+        private static bool _hasStarted;
+
+        public static void Use()
+        {
+            _ = _hasStarted ? null : RefreshAsync();
+            _hasStarted = true;
+        }
+
+        private static async Task RefreshAsync()
+        {
+            while (true)
+            {
+                _ = FetchAsync();
+                await Task.Delay(Period, CancellationToken.None);
+            }
+        }
+
+        private static async Task FetchAsync() => await Task.Delay(Period / 2, CancellationToken.None);
     }
 
     private static class Settings

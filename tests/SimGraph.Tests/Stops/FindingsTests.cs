@@ -10,6 +10,7 @@ namespace SimGraph.Tests.Stops;
 public sealed class FindingsTests
 {
     private const string Known = "SimGraph.Tests.Stops.FindingsTests.KnownAsync";
+    private const string Hang = "stop.hangs in SimGraph.Tests.Stops.FindingsTests.HangAsync";
 
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
     private static readonly SimulationTestOptions Few = new() { Seeds = 30, RepeatsInNewProcess = false, ShrinkTime = TimeSpan.Zero };
@@ -21,15 +22,16 @@ public sealed class FindingsTests
 
         Assert.Equal("stop.hangs", failure.Violation?.Name);
         Assert.Matches($"(?s)Other findings.*LEAK \"{Known}\" in [0-9]+ runs, first seed 1", failure.Message);
-        Assert.EndsWith("Accept = [\"stop.hangs\"]", failure.Message, StringComparison.Ordinal);
+        Assert.EndsWith($"Accept = [\"{Hang}\"]", failure.Message, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData(Known, "stop.hangs")]
     [InlineData("*.KnownAsync", "stop.hangs")]
-    [InlineData("stop.hangs", "stop.outlived")]
-    [InlineData("KnownAsync,stop.hangs", "stop.outlived")]
-    [InlineData($"{Known},stop.hangs", null)]
+    [InlineData(Hang, "stop.outlived")]
+    [InlineData("KnownAsync,stop.hangs in *", "stop.outlived")]
+    [InlineData($"{Known},stop.hangs in *.OtherAsync", "stop.hangs")]
+    [InlineData($"{Known},{Hang}", null)]
     public void Only_the_named_findings_are_accepted(string names, string? left)
     {
         Exception? failure =
@@ -58,6 +60,32 @@ public sealed class FindingsTests
 
         Assert.Equal(ViolationClass.Safety, failure.Violation?.Class);
         Assert.Contains($"LEAK \"{Known}\" in 30 runs", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Two_checks_in_one_method_that_they_share_are_two_findings()
+    {
+        static async Task RequireAsync(bool holds, string otherwise)
+        {
+            await Task.Yield();
+            Assert.True(holds, otherwise);
+        }
+
+        string FailureOf(params string[] accepted) => Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(
+            async (world, harness) =>
+            {
+                world.Accept(accepted);
+                bool loses = harness.Random.Get("check").Next(2) == 0;
+                await RequireAsync(!loses, "an order is lost");
+                await RequireAsync(loses, "the service does not recover");
+            },
+            options: Few)).Message;
+        string[] messages = ["is lost", "does not recover"];
+        int CountIn(string report) => messages.Count(one => report.Contains(one, StringComparison.Ordinal));
+
+        string both = FailureOf();
+
+        Assert.Equal((2, 1), (CountIn(both), CountIn(FailureOf(both.Split("world.Accept(\"")[^1].Split('"')[0]))));
     }
 
     [Fact]

@@ -39,6 +39,50 @@ public sealed class LibraryVerdictTests
         "no history has a successful read", FailureOf(async (world, _, _) => (await AfterFailedWritesAsync(world)).Check()));
 
     [Fact]
+    public void An_invariant_is_checked_after_the_last_step() => Assert.Equal("invariant.is-covered", new World(new()).Run(
+        static async (world, harness) =>
+        {
+            int balance = 10;
+            world.AddInvariant("is covered", () => balance >= 0);
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
+            balance -= 14;
+        }).Violation?.Name);
+
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(false, "liveness.time-limit")]
+    public void A_scenario_may_wait_for_a_week_but_not_poll_for_it(bool atOnce, string? expected) => Assert.Equal(
+        expected,
+        new World(new()).Run(async (world, harness) =>
+        {
+            static async Task PollAsync(IPlatform platform, CancellationToken stop)
+            {
+                while (platform.Clock.GetUtcNow() < World.Epoch.AddDays(7))
+                {
+                    await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), stop);
+                }
+            }
+
+            Incarnation polling = world.AddMachine("m", new()).Boot(PollAsync);
+            await (atOnce ? harness.Clock.DelayAsync(TimeSpan.FromDays(7), CancellationToken.None) : polling.Exited);
+        }).Violation?.Name);
+
+    [Fact]
+    public void An_interrupt_ends_a_long_test_which_then_does_not_pass()
+    {
+        using var interrupt = new CancellationTokenSource();
+        var scenario = new FunctionScenario("long", (_, _) => Task.FromResult(Cancel()), OneSeed.Network);
+        bool Cancel()
+        {
+            interrupt.Cancel();
+            return true;
+        }
+
+        Assert.Throws<OperationCanceledException>(
+            () => new TimedTest(scenario, OneSeed with { Seeds = null }, new("test"), interrupt.Token).Run(TimeSpan.FromDays(1)));
+    }
+
+    [Fact]
     public void A_test_can_demand_a_number_of_seeds_instead_of_a_time()
     {
         var seeds = new ConcurrentBag<ulong>();

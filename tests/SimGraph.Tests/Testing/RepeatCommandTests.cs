@@ -19,6 +19,11 @@ public sealed class RepeatCommandTests
         Assert.Equal(expected, RepeatCommand.Of(new("A_test", "N.C"), entry, "/usr/bin/dotnet", arguments.Split(' '), isXunit));
 
     [Fact]
+    public void A_row_with_random_arguments_gets_their_seed() => Assert.Equal(
+        $"{OfVSTest} NUnit.RandomSeed=42",
+        RepeatCommand.Of(new("A_test", "N.C") { RandomSeed = 42 }, "testhost", "/usr/bin/dotnet", ["testhost.dll"], isXunit: false));
+
+    [Fact]
     public void This_program_gets_no_option_of_its_other_runner() =>
         Assert.DoesNotMatch("^(?!dotnet test).*--filter-method", RepeatCommand.With(new("A_test", "N.C")));
 

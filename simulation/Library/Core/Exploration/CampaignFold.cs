@@ -59,6 +59,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         RequiredProbesMissed =
             [.. scenario.RequiredProbes.Where(name => !_probes.TryGetValue(name, out ProbeCount count) || count.Hits == 0)
                 .Order(StringComparer.Ordinal)],
+        HasRequiredProbes = scenario.RequiredProbes.Count > 0,
         RunsForProbes = scenario.RunsForProbes,
         Violations = GroupsOf(areAccepted: false),
         Accepted = GroupsOf(areAccepted: true),

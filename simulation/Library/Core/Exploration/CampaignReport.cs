@@ -58,6 +58,12 @@ public sealed record CampaignReport
     /// <summary>Required probes that no run hit, sorted by name.</summary>
     public required IReadOnlyList<string> RequiredProbesMissed { get; init; }
 
+    /// <summary>The probes that the code has, and that no run has hit, whether or not the scenario requires them.</summary>
+    internal IEnumerable<string> ProbesMissed => Probes.Keys.Where(name => Probes[name].Hits == 0).Order(StringComparer.Ordinal);
+
+    /// <summary>Whether the scenario says which probes matter.</summary>
+    internal bool HasRequiredProbes { get; init; }
+
     /// <summary>Violations grouped by class and name, ordered by first seed.</summary>
     public required IReadOnlyList<ViolationGroup> Violations { get; init; }
 

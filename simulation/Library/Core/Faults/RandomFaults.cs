@@ -79,8 +79,8 @@ public static class RandomFaults
     private static Task WatchAsync(World world, IPlatform harness, IReadOnlyList<Machine> machines, Func<long> progress, Task end)
     {
         var check = new ProgressCheck(world, harness.Clock, ProgressTimeout, () => Health.Describe(world, machines));
-        bool HasMajority() =>
-            world.AllMachines.Except(machines).All(other => !other.IsOn || Health.HasMajority(other, machines));
+        bool HasMajority() => machines.Any(member => Health.HasMajority(member, machines))
+            && world.Machines.Except(machines).All(other => !other.IsOn || Health.HasMajority(other, machines));
         check.Add(new("liveness.no-progress", $"its {nameof(RandomFaultOptions.Progress)} has not changed", progress, HasMajority)
         {
             HoldAfter = TimeSpan.FromSeconds(1),

@@ -39,6 +39,10 @@ internal static class GracefulExit
             {
                 ConcludeAfter(PauseInterval);
             }
+            else if (process.IsAlive && process.StopPolicy.TryProlong())
+            {
+                ConcludeAfter(StopPolicy.Instant);
+            }
             else if (process.IsAlive)
             {
                 Conclude(process, check, exit);

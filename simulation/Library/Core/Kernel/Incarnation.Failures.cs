@@ -25,10 +25,11 @@ public sealed partial class Incarnation
     /// <summary>Whether a fault or a stop has reached the work that has created an exception. Only an intercepted run knows.</summary>
     internal bool IsExplained(Exception exception) => World.Interceptor?.Explains(this, exception) is true;
 
-    /// <summary>
-    /// Whether it may end with an exception: after an error of its disk, or because a fault has failed the stop that was requested.
-    /// </summary>
-    internal bool IsExcused(Exception exception) => (MayFail && !IsDefect(exception)) || (StopRequest.IsCancellationRequested
+    /// <summary>Whether it may end with an exception, because an error of its disk has made it give up.</summary>
+    internal bool IsOfDiskError(Exception exception) => MayFail && !IsDefect(exception);
+
+    /// <summary>Whether it may end with an exception: for that reason, or because a fault has failed the stop that was requested.</summary>
+    internal bool IsExcused(Exception exception) => IsOfDiskError(exception) || (StopRequest.IsCancellationRequested
         && IsExplained(exception) && World.Interceptor!.IsDisturbed(this, TaskScope.DefaultStopLimit));
 
     /// <summary>Whether an exception is a failed assertion, or a mistake such as a null reference. No fault excuses that.</summary>

@@ -27,6 +27,8 @@ internal sealed class StopPolicy(Incarnation process)
     public const string Advice = "This work only ends, and needs no time for that. Await it in the stop, or accept it with the option "
         + $"{nameof(MachineOptions.AllowsCancelledLoops)}.";
 
+    private const int ProlongationsMax = 100;
+
     /// <summary>The shortest virtual time. It passes only when no continuation is queued.</summary>
     public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
 
@@ -35,6 +37,7 @@ internal sealed class StopPolicy(Incarnation process)
 
     private HashSet<Task>? _background;
     private HashSet<Exception>? _earlierFailures;
+    private int _prolongations;
 
     public static bool MayStay(LedgerEntry entry) =>
         entry.Timer is { IsAbandoned: true } || entry.BelongsToProcess || entry.IsIdle?.Invoke() is true;
@@ -54,6 +57,12 @@ internal sealed class StopPolicy(Incarnation process)
     /// <summary>Whether a stop or a disposal has reached the task that has failed, and which nothing has observed.</summary>
     public bool HasEnded(Exception exception) => !Incarnation.IsDefect(exception)
         && (exception is ObjectDisposedException || _earlierFailures?.Contains(exception) is false);
+
+    /// <summary>
+    /// Whether continuations are still queued when an <see cref="Instant"/> has passed, as after a step that takes time, such as a boot.
+    /// That is true only a few times, because a loop that never waits would keep the check from ever coming.
+    /// </summary>
+    public bool TryProlong() => (process.World.Scheduler.HasReady || process.QueuedWork > 0) && ++_prolongations < ProlongationsMax;
 
     public bool WasInBackground(WaitingMethod method) => _background!.Contains(method.Task);
 

@@ -34,7 +34,7 @@ public sealed partial class World
         (Incarnation process, Machine machine) = (owner.Incarnation, owner.Incarnation.Machine);
 
         // The user cannot await the task of a package, such as a cache's fetch that all its callers have left.
-        bool isExcused = process.IsExcused(exception)
+        bool isExcused = process.IsOfDiskError(exception)
             || (!FailedTasks.IsOfUser(process, exception) && (process.IsExplained(exception) || process.StopPolicy.HasEnded(exception)));
         if (!isExcused && !machine.ExpectsTaskFailure(exception))
         {

@@ -20,7 +20,7 @@ internal sealed partial record TestName(string Method, string? Class = null)
     public bool IsExplicit { get; init; }
 
     /// <summary>The seed of NUnit's random arguments; null if the test has none.</summary>
-    public int? RandomSeed { get; private init; }
+    public int? RandomSeed { get; init; }
 
     /// <summary>The filter of TUnit; null for other frameworks.</summary>
     public string? TreeNode { get; init; }

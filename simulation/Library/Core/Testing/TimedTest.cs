@@ -42,7 +42,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         string passed = (scenario as IDescribedTest)?.DescribePass(report)
             ?? (report.Runs == 1 ? $"1 seed passed{caveat}." : $"{report.Runs} seeds passed{caveat}.");
         passed += RunFindings.Describe(report.Counters);
-        string[] missed = [.. report.Probes.Keys.Where(name => report.Probes[name].Hits == 0).Order(StringComparer.Ordinal)];
+        string[] missed = [.. report.ProbesMissed];
         passed += missed is [] ? string.Empty : $" Never reached: {string.Join(", ", missed)}.";
         return report.ProcessGap is { } gap ? $"{passed} Not checked: {gap}" : passed;
     }

@@ -99,9 +99,10 @@ internal sealed class PlatformScenario
             await scenario(new CoyotePlatform("localhost", _clock, new CoyoteNetwork(), new CoyoteSockets()));
             _hasEnded = true;
             await time;
-            Rest(schedule);
+            int timers = watch.NeedsRest ? TimersOfRest : 0;
+            Rest(schedule, timers);
             watch.IsResting = true;
-            Rest(schedule);
+            Rest(schedule, timers);
             using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
             watch.EndCycle();
         }
@@ -110,10 +111,10 @@ internal sealed class PlatformScenario
         FinishStaticConstructors(schedule);
     }
 
-    private void Rest(Schedule schedule)
+    private void Rest(Schedule schedule, int timers)
     {
         WaitUntilQuiet();
-        for (int round = 0; round < TimersOfRest && _clock.HasTimers; round++)
+        for (int round = 0; round < timers && _clock.HasTimers; round++)
         {
             FireEarliestTimers(schedule, isOvertaking: false);
             WaitUntilQuiet();

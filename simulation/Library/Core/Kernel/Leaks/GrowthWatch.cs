@@ -1,10 +1,10 @@
 // A library often starts a timer or a loop when it is first used. The first component happens to cause that, but cannot end it. No shape of
 // a static field tells such work from a leak, but a second component does: it starts a leak again.
 //
-// So one process starts, uses and stops a component three times, and rests after each of these cycles. The first two may fill pools and
-// create singletons. What counts is whether the last cycle begins the work, and not whether it leaves it: work that outlives only a rare
-// stop must not pass for the process's. Work that also begins while the process rests, such as the job of a singleton's timer, is compared
-// by its amount, and so are connections and files.
+// So one process starts, uses and stops a component four times. The first two of these cycles may fill pools and create singletons. What
+// counts is whether the third begins the work, and not whether it leaves it: work that outlives only a rare stop must not pass for the
+// process's. After the third and the fourth, the process rests. Work that begins even then, such as the job of a singleton's timer, is
+// compared by its amount, and so are connections and files. An earlier rest would let pools expire, and the third cycle create them again.
 
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -16,9 +16,9 @@ namespace SimGraph.Simulation.Kernel.Leaks;
 /// <summary>Records the work that one process begins in each cycle, for the simulator and for Coyote.</summary>
 internal sealed class GrowthWatch
 {
-    public const int Cycles = 3;
+    public const int Cycles = 4;
 
-    private const int EventsOfRest = 200;
+    private const int Judged = 2, Last = Cycles - 1, EventsOfRest = 200;
 
     private static readonly TimeSpan TimeOfRest = TimeSpan.FromMinutes(65);
 
@@ -27,6 +27,9 @@ internal sealed class GrowthWatch
 
     /// <summary>Whether the work of the latest stop has had its time to end, so that only what repeats itself begins now.</summary>
     public bool IsResting { get; set; }
+
+    /// <summary>Whether a rest must follow the present cycle.</summary>
+    public bool NeedsRest => _cycle >= Judged;
 
     /// <summary>Notes a new task. One of <c>Task.Run</c> must not have ended.</summary>
     public void Note(Task task)
@@ -59,7 +62,8 @@ internal sealed class GrowthWatch
         bool isNew = work.Seen.Add(instance);
         work.Alive[instance] = isAlive;
         work.IsMethod &= instance is Task;
-        (work.BegunIn, work.RestedIn) = isNew && IsResting ? (work.BegunIn, _cycle) : (isNew ? _cycle : work.BegunIn, work.RestedIn);
+        work.IsBegunAgain |= isNew && !IsResting && _cycle == Judged;
+        work.Recurs |= isNew && IsResting && _cycle == Last;
         if (IsResting)
         {
             work.Count(_cycle);
@@ -78,12 +82,17 @@ internal sealed class GrowthWatch
         (IsResting, _cycle) = (false, _cycle + 1);
     }
 
-    /// <summary>Lets a simulated process rest, and then ends the cycle.</summary>
+    /// <summary>Ends the cycle of a simulated process, with its rest.</summary>
     public async Task EndCycleAsync(Incarnation process)
     {
-        await PassAsync(process.World);
-        IsResting = true;
-        await PassAsync(process.World);
+        if (NeedsRest)
+        {
+            await PassAsync(process.World);
+            IsResting = true;
+            await PassAsync(process.World);
+        }
+
+        await Alarm.WaitAsync(process.World, StopPolicy.Instant);
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
         EndCycle(process.Ledger.Snapshot()
             .Where(static entry => !entry.BelongsToProcess && entry.Kind is not (LedgerKind.Task or LedgerKind.Timer or LedgerKind.Thread))
@@ -107,8 +116,6 @@ internal sealed class GrowthWatch
 
     private sealed class Work
     {
-        private const int Last = Cycles - 1;
-
         public HashSet<object> Seen { get; } = new(ReferenceEqualityComparer.Instance);
 
         public Dictionary<object, Func<bool>> Alive { get; } = new(ReferenceEqualityComparer.Instance);
@@ -118,14 +125,13 @@ internal sealed class GrowthWatch
 
         public bool IsMethod { get; set; } = true;
 
-        /// <summary>The latest cycle in which one has begun before the rest.</summary>
-        public int BegunIn { get; set; } = -1;
+        public bool IsBegunAgain { get; set; }
 
-        /// <summary>The latest cycle in which one has begun during the rest.</summary>
-        public int RestedIn { get; set; } = -1;
+        /// <summary>Whether it also begins while there is no component.</summary>
+        public bool Recurs { get; set; }
 
-        public Repetition Repetition => Most[Last] > Most[Last - 1] ? Repetition.Multiplies
-            : BegunIn < Last || RestedIn == Last ? Repetition.Never
+        public Repetition Repetition => Most[Last] > Most[Judged] ? Repetition.Multiplies
+            : !IsBegunAgain || Recurs ? Repetition.Never
             : IsMethod ? Repetition.Ends : Repetition.Multiplies;
 
         public void Count(int cycle)

@@ -1,4 +1,4 @@
-// The program of a machine is its component, and only the scenario knows how to use it. So a further world plays the whole scenario three
+// The program of a machine is its component, and only the scenario knows how to use it. So a further world plays the whole scenario four
 // times, without random faults. There the process of that machine outlives its program, and the next boot runs the program in it again.
 //
 // Few scenarios need this, so it waits until a stop has left some work. Its result depends on no seed, and thus changes no run.

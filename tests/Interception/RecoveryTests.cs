@@ -1,0 +1,133 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+/// <summary>The excuse of a fault ends, and <see cref="RandomFaults"/> can demand progress while a minority is down.</summary>
+public sealed class RecoveryTests
+{
+    private static readonly RandomFaultOptions Crashes = new() { Kinds = [MachineFaultKind.Crash] };
+
+    [Theory]
+    [InlineData(30, null)]
+    [InlineData(3600, "liveness.no-recovery in GET /")]
+    public void A_route_must_work_again(int secondsOfBreak, string? expected) => Assert.Equal(expected, FindingOf(Crashes, stop =>
+    {
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        WebApplication app = builder.Build();
+        DateTime brokenUntil = default;
+        app.MapGet("/", async () =>
+        {
+            bool isUp = DateTime.UtcNow >= brokenUntil;
+            if (isUp && !await ReachesStoreAsync())
+            {
+                (isUp, brokenUntil) = (false, DateTime.UtcNow.AddSeconds(secondsOfBreak));
+            }
+
+            return Results.StatusCode(isUp ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
+        });
+        return Task.WhenAll(app.RunAsync(stop), PollAsync(stop));
+    }));
+
+    [Theory]
+    [InlineData("store", true, false)]
+    [InlineData("store", false, true)]
+    [InlineData("nowhere", true, false)]
+    public void A_loop_that_logs_its_errors_must_work_again(string host, bool reconnects, bool fails)
+    {
+        async Task SendAsync(CancellationToken stop)
+        {
+            for (TcpClient? client = null; ; await Task.Delay(500, stop))
+            {
+                try
+                {
+                    await (client is null ? (client = new()).ConnectAsync(host, 7000, stop) : default);
+                    await client.GetStream().WriteAsync(new byte[1], stop);
+                }
+#pragma warning disable CA1031 // Such a loop is the subject.
+                catch (Exception)
+#pragma warning restore CA1031
+                {
+                    client = reconnects ? null : client;
+                }
+            }
+        }
+
+        Assert.Equal(fails, FindingOf(Crashes, SendAsync)?.StartsWith("liveness.no-recovery", StringComparison.Ordinal) ?? false);
+    }
+
+    [Theory]
+    [InlineData(2, null)]
+    [InlineData(3, "liveness.no-progress")]
+    public void A_majority_must_be_enough(int needed, string? expected) => Assert.Equal(expected, Enumerable.Range(1, 10)
+        .Select(seed => Runs.Of(
+            (world, harness) =>
+            {
+                long writes = 0;
+                Machine[] replicas = [.. Enumerable.Range(1, 3).Select(number => world.AddMachine($"r{number}", new()))];
+                Array.ForEach(replicas, static replica => replica.Boot(static (_, stop) => AcceptAsync(stop)));
+                world.AddMachine("writer", new()).Boot(async (_, stop) =>
+                {
+                    for (; ; await Task.Delay(200, stop))
+                    {
+                        bool[] answers = await Task.WhenAll(replicas.Select(static replica => ReachesStoreAsync(replica.Name)));
+                        writes += answers.Count(static answer => answer) >= needed ? 1 : 0;
+                    }
+                });
+                return RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), replicas, new() { Progress = () => writes });
+            },
+            (ulong)seed).Violation?.Name).FirstOrDefault(static name => name is not null));
+
+    private static string? FindingOf(RandomFaultOptions faults, Func<CancellationToken, Task> server) => Runs.Of(async (world, harness) =>
+    {
+        Machine store = world.AddMachine("store", new());
+        store.Boot(static (_, stop) => AcceptAsync(stop));
+        await Task.Delay(100);
+        world.AddMachine("server", new()).Boot((_, stop) => server(stop));
+        await Task.Delay(2000);
+        await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), [store], faults);
+    }).Violation is { } violation ? RunFindings.NameOf(violation) : null;
+
+    private static async Task<bool> ReachesStoreAsync(string host = "store")
+    {
+        using var client = new TcpClient();
+        using var limit = new CancellationTokenSource(300);
+        return await Record.ExceptionAsync(() => client.ConnectAsync(host, 7000, limit.Token).AsTask()) is null;
+    }
+
+    private static async Task PollAsync(CancellationToken stop)
+    {
+        using var http = new HttpClient();
+        while (true)
+        {
+            await Task.Delay(500, stop);
+            await http.GetAsync("http://server/", stop);
+        }
+    }
+
+    private static async Task AcceptAsync(CancellationToken stop)
+    {
+        using var listener = new TcpListener(IPAddress.Any, 7000);
+        List<TcpClient> clients = [];
+        listener.Start();
+        try
+        {
+            while (true)
+            {
+                clients.Add(await listener.AcceptTcpClientAsync(stop));
+            }
+        }
+        finally
+        {
+            clients.ForEach(static client => client.Dispose());
+        }
+    }
+}
