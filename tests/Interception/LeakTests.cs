@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.Metrics;
 using System.Threading.Channels;
 using System.Threading.Tasks.Dataflow;
 using Microsoft.Extensions.DependencyInjection;
@@ -131,6 +132,18 @@ public sealed class LeakTests
     {
         using var process = Process.GetCurrentProcess();
         Assert.Equal((Environment.WorkingSet, 0, TimeSpan.Zero), (process.WorkingSet64, process.Threads.Count, process.TotalProcessorTime));
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public void Nor_do_the_meters_of_the_runtime() => Runs.Passing(static _ =>
+    {
+        List<string> measured = [];
+        using var listener = new MeterListener { InstrumentPublished = static (one, own) => own.EnableMeasurementEvents(one) };
+        listener.SetMeasurementEventCallback<long>((instrument, _, _, _) => measured.Add(instrument.Name));
+        listener.Start();
+        listener.RecordObservableInstruments();
+        Assert.Equal((true, false), (measured.Contains("dotnet.gc.collections"), measured.Contains("dotnet.jit.compiled_methods")));
         return Task.CompletedTask;
     });
 

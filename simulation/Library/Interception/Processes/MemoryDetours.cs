@@ -2,6 +2,7 @@
 // process that has crashed.
 
 using System.Diagnostics;
+using System.Diagnostics.Metrics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
@@ -95,6 +96,11 @@ internal static class MemoryDetours
 
     [Replaces(ProcessType, "get_Threads")]
     private static ProcessThreadCollection GetThreads() => new([]);
+
+    // The runtime itself counts these for the real process, so a run has no such measurements.
+    [Detour("System.Diagnostics.Metrics.MeterListener, System.Diagnostics.DiagnosticSource", "EnableMeasurementEvents")]
+    private static bool Measure(MeterListener listener, Instrument? instrument) => instrument is { Meter.Name: "System.Runtime" }
+        && instrument.Name.Split('.') is [_, "jit" or "assembly" or "monitor" or "timer", ..];
 
     [Replaces("System.GC", "GetTotalPauseDuration")]
     [Replaces("System.AppDomain", "get_MonitoringTotalProcessorTime")]
