@@ -10,7 +10,8 @@ public sealed class LeakTests
     [Fact]
     public void A_leak_hides_no_race_of_a_later_schedule()
     {
-        int schedules = 0;
+        // The first leak makes the test repeat its function four times, and then begin again.
+        int schedules = -5;
         string report = Failures.Of(platform =>
         {
             _ = WaitAsync(CancellationToken.None);

@@ -29,12 +29,15 @@ internal static class CallSites
     /// </summary>
     public static MethodBase[] OwnMethods() => [.. OwnFramesOf(new StackTrace()).Select(static frame => frame.GetMethod()!)];
 
-    /// <summary>Returns the innermost frame of the user's code in an exception, or else of a package; null if it has neither.</summary>
+    /// <summary>
+    /// Returns the innermost frame of the user's code in an exception, or else of a package; null if it has neither. For a mistake such as
+    /// a null reference, it is the innermost of either.
+    /// </summary>
     public static CodeFrame? ThrowerOf(Exception exception) =>
         new[] { exception.GetBaseException(), exception }.SelectMany(static one => new StackTrace(one).GetFrames())
             .Where(static frame => frame.GetMethod() is { } method && IsOwn(method.DeclaringType)
                 && method.Module != typeof(Runtime.IPlatform).Module)
-            .OrderByDescending(static frame => CodeOwners.IsOfUser(frame.GetMethod()!.Module.Assembly))
+            .OrderByDescending(frame => Exceptions.Misuse.Is(exception.GetBaseException()) || CodeOwners.IsOfUser(frame.GetMethod()!))
             .Select(static frame =>
                 new CodeFrame(NameOf(frame.GetMethod()!), SourceLines.Of(frame.GetMethod()!, frame.GetILOffset())?.ToString()))
             .FirstOrDefault();

@@ -12,6 +12,9 @@ namespace SimGraph.Coyote.Engine;
 /// <summary>Collects the leaks of all schedules of a test, and says which schedules fail for theirs.</summary>
 internal sealed class LeakSearch
 {
+    /// <summary>The failure of a schedule that <see cref="NeedsGrowth"/>.</summary>
+    internal const string Unmeasured = "The function of the test has left work that may belong to the process.";
+
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly FindingTally _tally = new();
     private Violation? _worst;

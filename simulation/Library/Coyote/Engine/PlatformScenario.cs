@@ -82,7 +82,7 @@ internal sealed class PlatformScenario
         CheckForgottenTasks(schedule);
         Specification.Assert(!schedule.Locks.HasDeadlock, Schedule.Deadlock);
         FinishStaticConstructors(schedule);
-        Specification.Assert(!leaks.NeedsGrowth, "The function of the test has left work.");
+        Specification.Assert(!leaks.NeedsGrowth, LeakSearch.Unmeasured);
         string? leak = leaks.FailureOf(left)?.Message;
         Specification.Assert(leak is null, "{0}", leak);
         TestEnds.Confirm();

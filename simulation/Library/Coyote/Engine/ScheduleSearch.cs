@@ -91,7 +91,7 @@ internal sealed record ScheduleSearch(
     private CoyoteOutcome WithGrowth(Func<CoyoteOutcome> search)
     {
         CoyoteOutcome outcome = search();
-        if (!Leaks.NeedsGrowth)
+        if (outcome.Bug?.Contains(LeakSearch.Unmeasured, StringComparison.Ordinal) is not true)
         {
             return outcome;
         }

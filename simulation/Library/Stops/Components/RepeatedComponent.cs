@@ -46,8 +46,9 @@ internal sealed class RepeatedComponent<T>(UserSubject<T> subject, StopLab lab, 
             await watch.EndCycleAsync(process);
         }
 
-        // A last cycle whose calls have failed would not begin their work again.
-        Growth growth = cycles[0].Successes > 0 && cycles[^1].Successes == 0 ? new(new Dictionary<string, Repetition>()) : watch.Conclude();
+        // A cycle whose calls have failed would not begin their work again.
+        bool hasFailed = cycles[0].Successes > 0 && cycles.Exists(static cycle => cycle.Successes == 0);
+        Growth growth = (hasFailed ? new GrowthWatch() : watch).Conclude();
 
         // The first one may be on the stack of a thread, and a singleton may keep it.
         object[] later = [.. cycles.Skip(1).Select(static cycle => cycle.Instance).Distinct(ReferenceEqualityComparer.Instance)!];

@@ -61,7 +61,6 @@ internal sealed class GrowthWatch
         Work work = WorkOf(WaitingMethod.NameOf(code));
         bool isNew = work.Seen.Add(instance);
         work.Alive[instance] = isAlive;
-        work.IsMethod &= instance is Task;
         work.IsBegunAgain |= isNew && !IsResting && _cycle == Judged;
         work.Recurs |= isNew && IsResting && _cycle == Last;
         if (IsResting)
@@ -99,7 +98,8 @@ internal sealed class GrowthWatch
             .Select(static entry => entry.StableName));
     }
 
-    public Growth Conclude() => new(_works.ToDictionary(static one => one.Key, static one => one.Value.Repetition));
+    public Growth Conclude() =>
+        new(_works.ToDictionary(static one => one.Key, static one => (one.Value.Repetition, one.Value.Most[Last])));
 
     private static async Task PassAsync(World world)
     {
@@ -123,16 +123,13 @@ internal sealed class GrowthWatch
         /// <summary>For each cycle, the largest number that was alive during the rest.</summary>
         public int[] Most { get; } = new int[Cycles];
 
-        public bool IsMethod { get; set; } = true;
-
         public bool IsBegunAgain { get; set; }
 
         /// <summary>Whether it also begins while there is no component.</summary>
         public bool Recurs { get; set; }
 
         public Repetition Repetition => Most[Last] > Most[Judged] ? Repetition.Multiplies
-            : !IsBegunAgain || Recurs ? Repetition.Never
-            : IsMethod ? Repetition.Ends : Repetition.Multiplies;
+            : !IsBegunAgain || Recurs ? Repetition.Never : Repetition.Ends;
 
         public void Count(int cycle)
         {

@@ -11,13 +11,13 @@ internal sealed class LeakVerdict(RunFindings findings, string check, Func<IRead
 
     /// <summary>Notes the work that the stop had to await, at the moment when it returns.</summary>
     public void NoteUnawaited(IEnumerable<Leftover> work) =>
-        _unawaited = ViolationsOf(work.Where(static one => !one.EndsByDispose).Select(Judge), isCancelled: true);
+        _unawaited = ViolationsOf(Judge([.. work.Where(static one => !one.EndsByDispose)]), isCancelled: true);
 
     /// <param name="left">What is alive when the queued continuations have run.</param>
     /// <param name="ended">What nothing has awaited, and has ended within those continuations.</param>
     public Violation[] Conclude(Leftover[] left, IEnumerable<Leftover> ended)
     {
-        left = Array.ConvertAll(left, Judge);
+        left = Judge(left);
         foreach (Leftover harmless in left.Where(one => !Array.Exists(left, other => other.IsLeak && other.Name == one.Name)))
         {
             findings.CountHarmless(harmless.Name, harmless.Kind switch
@@ -40,7 +40,8 @@ internal sealed class LeakVerdict(RunFindings findings, string check, Func<IRead
         ];
     }
 
-    private Leftover Judge(Leftover left) => left is { IsLeak: true, Work: not null } ? growth().Judge(left) : left;
+    private Leftover[] Judge(Leftover[] all) => Array.ConvertAll(all, left => left is { IsLeak: true, Work: not null }
+        ? growth().Judge(left, all.Count(other => other.Work == left.Work && other.Subject.GetType() == left.Subject.GetType())) : left);
 
     // Each has the message of all, with its own work first.
     private Violation[] ViolationsOf(IEnumerable<Leftover> leaks, bool isCancelled)

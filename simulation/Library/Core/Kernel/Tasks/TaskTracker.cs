@@ -199,7 +199,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     {
         owner.Incarnation.AsyncMethods.Add(task, owner);
         _owners?[task] = owner;
-        (owner.BelongsToProcess ? null : owner.Incarnation.Watch)?.Note(task);
+        owner.Incarnation.NoteBegun(task, owner);
         if (!owner.Incarnation.Machine.CallsAreAwaited)
         {
             _unrestricted.Add(owner.Incarnation);
