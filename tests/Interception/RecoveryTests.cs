@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using SimGraph.Simulation.Faults;
@@ -63,6 +64,42 @@ public sealed class RecoveryTests
 
         Assert.Equal(fails, FindingOf(Crashes, SendAsync)?.StartsWith("liveness.no-recovery", StringComparison.Ordinal) ?? false);
     }
+
+    [Fact]
+    public void A_cached_failure_is_found_although_it_is_seldom_asked_for() => Assert.StartsWith(
+        "liveness.no-recovery",
+        FindingOf(Crashes, static async stop =>
+        {
+            Task? failed = null;
+            for (; ; await Task.Delay(failed is null ? 100 : 5000, stop))
+            {
+                using var next = new TcpClient();
+                Task call = failed ?? next.ConnectAsync("store", 7000, stop).AsTask();
+                try
+                {
+                    await call;
+                }
+#pragma warning disable CA1031 // Such a loop is the subject.
+                catch (Exception)
+#pragma warning restore CA1031
+                {
+                    failed = call;
+                }
+            }
+        }),
+        StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(false, "unhandled.OperationCanceledException")]
+    public void A_service_must_not_take_a_timeout_for_its_stop(bool asksItsToken, string? expected) => Assert.Equal(
+        expected,
+        FindingOf(new() { Kinds = [MachineFaultKind.CutOff] }, stop =>
+        {
+            HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
+            builder.Services.AddHostedService(_ => new Poller(asksItsToken));
+            return builder.Build().RunAsync(stop);
+        })?.Split(' ')[0]);
 
     [Theory]
     [InlineData(2, null)]
@@ -128,6 +165,26 @@ public sealed class RecoveryTests
         finally
         {
             clients.ForEach(static client => client.Dispose());
+        }
+    }
+
+    private sealed class Poller(bool asksItsToken) : BackgroundService
+    {
+        protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+        {
+            for (bool goesOn = true; goesOn; await Task.Delay(goesOn ? 100 : 0, CancellationToken.None))
+            {
+                using var client = new TcpClient();
+                using var limit = new CancellationTokenSource(300);
+                try
+                {
+                    await client.ConnectAsync("store", 7000, limit.Token);
+                }
+                catch (OperationCanceledException)
+                {
+                    goesOn = asksItsToken && !stoppingToken.IsCancellationRequested;
+                }
+            }
         }
     }
 }

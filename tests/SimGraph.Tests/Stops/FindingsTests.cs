@@ -99,7 +99,7 @@ public sealed class FindingsTests
 
         string message = Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(PlayAsync, options: Few)).Message;
 
-        Assert.EndsWith($"{nameof(CheckMoneyAsync)}\");", message, StringComparison.Ordinal);
+        Assert.Matches(@"CheckMoneyAsync at FindingsTests.cs:\d+ from FindingsTests.cs:\d+""\);$", message);
     }
 
     [Fact]

@@ -24,6 +24,10 @@ internal static class CatchBlocks
             .Concat(tested).Any(type => type?.IsInstanceOfType(exception) is true && !type.IsAssignableFrom(typeof(SystemException)));
     }
 
+    /// <summary>Whether a method catches every cancellation, without a filter that asks whose token it is.</summary>
+    public static bool TakeEveryCancellation(MethodBase catcher) => ClausesOf(catcher).Any(static block =>
+        block.Flags == ExceptionHandlingClauseOptions.Clause && block.CatchType!.IsAssignableTo(typeof(OperationCanceledException)));
+
     private static IEnumerable<ExceptionHandlingClause> ClausesOf(MethodBase method) =>
         (UsedMembers.IfLoadable(method.GetMethodBody)?.ExceptionHandlingClauses ?? [])
             .Where(static block => block.Flags is ExceptionHandlingClauseOptions.Clause or ExceptionHandlingClauseOptions.Filter);

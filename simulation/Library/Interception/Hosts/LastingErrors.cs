@@ -33,7 +33,13 @@ internal sealed class LastingErrors
         {
             TimeSpan now = process.World.Now;
             series.Since = series.GoesOn(now) ? series.Since : now;
-            (series.Process, series.Latest, series.Exception) = (process, now, exception);
+            (series.Process, series.Exception) = (process, exception);
+
+            // An old exception is a stored failure, as in a cached task. It comes back only when the same thing is asked again.
+            TimeSpan age = now - (((SimulatedProcess)process.Intercepted!).Trails.Origins
+                .LastOrDefault(origin => origin.Exception == exception)?.At ?? now);
+            TimeSpan until = now + QuietTime + (age < FaultMark.Lifetime / 4 ? 2 * age : FaultMark.Lifetime / 2);
+            series.Until = until > series.Until ? until : series.Until;
         }
     }
 
@@ -89,10 +95,11 @@ internal sealed class LastingErrors
 
         public TimeSpan Since { get; set; }
 
-        public TimeSpan Latest { get; set; }
+        /// <summary>When it counts as ended, unless there is another error.</summary>
+        public TimeSpan Until { get; set; }
 
         public Exception? Exception { get; set; }
 
-        public bool GoesOn(TimeSpan now) => Process is { IsAlive: true } && now - Latest <= QuietTime;
+        public bool GoesOn(TimeSpan now) => Process is { IsAlive: true } && now <= Until;
     }
 }

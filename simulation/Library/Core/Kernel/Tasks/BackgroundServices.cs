@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace SimGraph.Simulation.Kernel.Tasks;
 
 /// <summary>
@@ -42,6 +44,11 @@ internal sealed class BackgroundServices(Incarnation process)
         }
     }
 
+    /// <summary>Returns the service that a method is the loop of, if that has returned although nothing has told it to stop.</summary>
+    public Started? FindEnded(MethodBase method) => IsHostStopping || process.StopRequest.IsCancellationRequested ? null
+        : _started.Find(service => service.Execution() is { IsCompletedSuccessfully: true } && !service.IsStopped
+            && service.Runs(method) && UsedMembers.HasLoop(method));
+
     /// <summary>Fails the run if a service has failed.</summary>
     public void Check()
     {
@@ -65,5 +72,9 @@ internal sealed class BackgroundServices(Incarnation process)
 
         public bool IsStopped => RuntimeMembers.FindField(baseClass, "_stoppingCts")?.GetValue(service)
             is not CancellationTokenSource { IsCancellationRequested: false };
+
+        public bool Runs(MethodBase method) => method.DeclaringType is { } type
+            && (type.DeclaringType?.IsInstanceOfType(service) is true || type.IsInstanceOfType(service))
+            && CallSites.NameOf(method).EndsWith(".ExecuteAsync", StringComparison.Ordinal);
     }
 }
