@@ -10,8 +10,8 @@ public sealed class LeakTests
     [Fact]
     public void A_leak_hides_no_race_of_a_later_schedule()
     {
-        // The first leak makes the test repeat its function four times, and then begin again.
-        int schedules = -5;
+        // The first leak makes the test repeat its function six times, and then begin again.
+        int schedules = -7;
         string report = Failures.Of(platform =>
         {
             _ = WaitAsync(CancellationToken.None);

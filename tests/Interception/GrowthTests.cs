@@ -35,6 +35,45 @@ public sealed class GrowthTests
         Assert.Contains(nameof(Part.Rearm), FailureOf(static _ => Part.Rearm(null)), StringComparison.Ordinal);
 
     [Theory]
+    [InlineData("task")]
+    [InlineData("file")]
+    public void What_only_a_new_disk_begins_is_a_leak(string work) => Assert.Contains("stop.outlived", FailureOf(part =>
+    {
+        if (!File.Exists("data.db"))
+        {
+            FileStream created = File.Create("data.db");
+            part.Kept = work == "file" ? created : Part.WaitAsync(Timeout.Infinite);
+            (work == "file" ? null : created)?.Dispose();
+        }
+    }), StringComparison.Ordinal);
+
+    [Fact]
+    public void A_file_that_keeps_out_later_components_is_a_leak() => Assert.Contains(
+        "file *.lock",
+        FailureOf(static part => Record.Exception(
+            () => part.Kept = File.Open("own.lock", FileMode.Create, FileAccess.Write, FileShare.None))),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void A_scenario_is_repeated_only_after_its_run()
+    {
+        List<string> events = [];
+        SimulationTest.Run(
+            async (world, _) =>
+            {
+                events.Clear();
+                await world.AddMachine("server", new()).Boot(async (_, _) =>
+                {
+                    Ticker.Loop ??= Part.WaitAsync(Timeout.Infinite);
+                    await Task.Delay(10);
+                    events.Add("ended");
+                }).Exited;
+                Assert.Single(events);
+            },
+            options: new() { Seeds = 1, Jobs = 1, RepeatsInNewProcess = false });
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public void A_watcher_counts_if_it_calls_the_program(bool hasHandler) => Assert.Equal(hasHandler, FailureOf(part =>
@@ -146,6 +185,8 @@ public sealed class GrowthTests
 #pragma warning restore CS0067
 
         public static Part? Latest { get; set; }
+
+        public static Task? Loop { get; set; }
     }
 
     private static class Worker

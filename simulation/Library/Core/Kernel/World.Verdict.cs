@@ -8,6 +8,7 @@ public sealed partial class World
     internal const string PremisePrefix = "premise: ";
 
     private readonly List<(Violation Violation, long Cause)> _found = [];
+    private readonly List<(Violation Stamp, Func<IEnumerable<Violation>> Find, long Cause)> _leaks = [];
     private bool _hasEndedAtAccepted;
 
     internal RunFindings Findings => field ??= new RunFindings(Count);
@@ -33,6 +34,7 @@ public sealed partial class World
             _hasEndedAtAccepted = Findings.Accepts(violation);
             if (!_hasEndedAtAccepted)
             {
+                FindLeaks();
                 _found.Add((Stamped(violation), Scheduler.CurrentCause));
                 ReportWorst();
             }
@@ -41,13 +43,15 @@ public sealed partial class World
         Scheduler.Halt();
     }
 
-    /// <summary>Notes a leak at the current step and time, and lets the run continue.</summary>
-    internal void FailAtEnd(Violation leak)
+    /// <summary>Notes the leaks of a machine at the current step and time, and lets the run continue.</summary>
+    /// <param name="machine">The machine.</param>
+    /// <param name="find">Is called when the run is over, because it may play the scenario again.</param>
+    internal void FailAtEnd(Machine machine, Func<IEnumerable<Violation>> find)
     {
-        if (Violation is null && !_ended
-            && !_found.Exists(known => (known.Violation.Leak, known.Violation.Detail) == (leak.Leak, leak.Detail)))
+        if (Violation is null && !_ended)
         {
-            _found.Add((Stamped(leak), Scheduler.CurrentCause));
+            Violation stamp = Stamped(new Violation(ViolationClass.Leak, string.Empty, string.Empty) { Machine = machine.Name });
+            _leaks.Add((stamp, find, Scheduler.CurrentCause));
         }
     }
 
@@ -75,6 +79,20 @@ public sealed partial class World
             : violation.With(SectionKind.State, DescribeState?.Invoke() ?? []);
     }
 
+    private void FindLeaks()
+    {
+        using Interception.PatchedRuntime.Scope real = Interception.PatchedRuntime.Use(null);
+        foreach ((Violation stamp, Func<IEnumerable<Violation>> find, long cause) in _leaks)
+        {
+            _found.AddRange(find()
+                .Where(leak => !_found.Exists(known => (known.Violation.Leak, known.Violation.Detail) == (leak.Leak, leak.Detail)))
+                .Select(leak => leak with { Machine = stamp.Machine, Step = stamp.Step, At = stamp.At, Waits = stamp.Waits })
+                .Select(leak => (leak with { Sections = [.. leak.Sections.Select(WithLineFeeds)] }, cause)).ToArray());
+        }
+
+        _leaks.Clear();
+    }
+
     private void ReportWorst()
     {
         (Violation, Scheduler.CurrentCause) = _found.MinBy(static one => RunFindings.RankOf(one.Violation));
@@ -84,9 +102,13 @@ public sealed partial class World
 
     private void ConcludeFindings(bool isComplete)
     {
-        if (Violation is null && isComplete && _found.Count > 0)
+        if (Violation is null && isComplete)
         {
-            ReportWorst();
+            FindLeaks();
+            if (_found.Count > 0)
+            {
+                ReportWorst();
+            }
         }
 
         if (Findings.AcceptsAny)

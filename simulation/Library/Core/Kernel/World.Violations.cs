@@ -144,8 +144,13 @@ public sealed partial class World
 
     private void ReportNoEnd(string name, string? subject, string statement)
     {
-        CodeFrame? place = Tasks is null ? null : Machines.Append(Harness).Select(static machine => machine.Process).OfType<Incarnation>()
-            .Select(static process => Leaks.HangPlace.Of(process, static _ => true)).FirstOrDefault(static one => one is not null);
+        // Any machine may be the one that hangs. Where a busy run happens to be at its limit says nothing.
+        string[] places = Tasks is null || subject is not null ? [] :
+        [
+            .. _machines.Select(static machine => machine.Process).OfType<Incarnation>()
+                .Select(static process => Leaks.HangPlace.Of(process, static _ => true)?.Method).OfType<string>().Distinct(),
+        ];
+        CodeFrame? place = places is [] ? null : new(string.Join(", ", places), Source: null);
         Violation violation = new Violation(ViolationClass.Liveness, name, statement) { Thrower = place }
             .With(SectionKind.Tasks, DescribeAlive());
         Fail(subject is null ? violation : violation.WithSubject(subject));

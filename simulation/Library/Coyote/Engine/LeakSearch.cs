@@ -31,7 +31,9 @@ internal sealed class LeakSearch
     internal RunFindings Findings { get; }
 
     /// <summary>Null until a schedule has repeated the function of the test.</summary>
-    internal Growth? Growth { get; set; }
+    internal Growth? Growth { get; private set; }
+
+    internal GrowthWatch Watch { get; } = new();
 
     /// <summary>Whether a schedule has left work that cannot be judged without that. It then fails, and its search begins again.</summary>
     internal bool NeedsGrowth { get => field && Growth is null; private set; }
@@ -79,7 +81,7 @@ internal sealed class LeakSearch
     /// <summary>Forgets what the schedules without a <see cref="Growth"/> have allowed.</summary>
     internal void EndMeasuring()
     {
-        Growth ??= Growth.Unknown;
+        Growth = Watch.Conclude();
         _counters.Keys.Where(RunFindings.IsOfHarmless).ToList().ForEach(name => _counters.Remove(name));
     }
 

@@ -91,8 +91,8 @@ internal sealed class PlatformScenario
     private async Task RepeatAsync(Func<IPlatform, Task> scenario, ulong seed, CoyoteTestOptions options, LeakSearch leaks)
     {
         var schedule = Schedule.Begin(_clock, seed, options);
-        GrowthWatch watch = schedule.Tasks.Watch = new();
-        for (int cycle = 0; cycle < GrowthWatch.Cycles; cycle++)
+        GrowthWatch watch = schedule.Tasks.Watch = leaks.Watch;
+        for (bool goesOn = !watch.IsComplete; goesOn; goesOn = !watch.NeedsNewProcess)
         {
             _hasEnded = false;
             var time = Task.Run(() => AdvanceTime(schedule));
@@ -107,7 +107,6 @@ internal sealed class PlatformScenario
             watch.EndCycle();
         }
 
-        leaks.Growth = watch.Conclude();
         FinishStaticConstructors(schedule);
     }
 

@@ -38,7 +38,7 @@ internal sealed record ScheduleSearch(
 
     private readonly ScheduleSeeds _seeds = new(Method);
 
-    /// <summary>Repeats the function of the test in one schedule, and sets <see cref="LeakSearch.Growth"/>.</summary>
+    /// <summary>Repeats the function of the test in one schedule, for <see cref="LeakSearch.Watch"/>.</summary>
     internal required Func<ulong, Task> Repetition { get; init; }
 
     /// <summary>Runs the scenario until a schedule fails or all have run, or else serves a replay or a soak session.</summary>
@@ -98,7 +98,13 @@ internal sealed record ScheduleSearch(
 
         ScheduleSearch repeated = this with { Scenario = Repetition, StepLimit = GrowthWatch.Cycles * StepLimit };
         _seeds.BeginSearch(DefaultSeed);
-        repeated.RunEngine(repeated.Strict().WithRandomStrategy().WithRandomGeneratorSeed(DefaultSeed), session: null);
+
+        // Each schedule is like a new process. One that fails or is cut off ends the repetition.
+        for (uint process = 0; process == 0 || (process < GrowthWatch.ProcessesMax && Leaks.Watch.NeedsNewProcess); process++)
+        {
+            repeated.RunEngine(repeated.Strict().WithRandomStrategy().WithRandomGeneratorSeed(DefaultSeed + process), session: null);
+        }
+
         Leaks.EndMeasuring();
         return search();
     }

@@ -5,31 +5,51 @@
 // counts is whether the third begins the work, and not whether it leaves it: work that outlives only a rare stop must not pass for the
 // process's. After the third and the fourth, the process rests. Work that begins even then, such as the job of a singleton's timer, is
 // compared by its amount, and so are connections and files. An earlier rest would let pools expire, and the third cycle create them again.
+//
+// Work may also begin only once by chance, or because the disk is new. So if any has stayed, two new processes on the same disk make one
+// cycle each. A singleton begins in both.
 
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.Kernel.Exceptions;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel.Leaks;
 
-/// <summary>Records the work that one process begins in each cycle, for the simulator and for Coyote.</summary>
-internal sealed class GrowthWatch
+/// <summary>Records the work that begins in each cycle, for the simulator and for Coyote.</summary>
+internal sealed partial class GrowthWatch
 {
+    /// <summary>The number of cycles in the first process.</summary>
     public const int Cycles = 4;
 
-    private const int Judged = 2, Last = Cycles - 1, EventsOfRest = 200;
+    public const int ProcessesMax = 3;
+
+    private const int Judged = 2, Last = Cycles - 1, CyclesMax = Last + ProcessesMax, EventsOfRest = 200;
 
     private static readonly TimeSpan TimeOfRest = TimeSpan.FromMinutes(65);
 
     private readonly Dictionary<string, Work> _works = new(StringComparer.Ordinal);
+    private readonly int[] _failedCalls = new int[CyclesMax];
     private int _cycle;
 
     /// <summary>Whether the work of the latest stop has had its time to end, so that only what repeats itself begins now.</summary>
     public bool IsResting { get; set; }
 
     /// <summary>Whether a rest must follow the present cycle.</summary>
-    public bool NeedsRest => _cycle >= Judged;
+    public bool NeedsRest => _cycle is Judged or Last;
+
+    /// <summary>Whether the process has made its cycles.</summary>
+    public bool NeedsNewProcess => _cycle >= Cycles;
+
+    public bool IsComplete => _cycle == CyclesMax || (_cycle == Cycles && _works.Values.All(static work => work.Most[Last] == 0));
+
+    [GeneratedRegex("b__[0-9_]+")]
+    private static partial Regex Lambda { get; }
+
+    /// <summary>Returns the <see cref="Leftover.Work"/> of a method. The lambdas of one method differ, unlike in their names.</summary>
+    public static string NameOf(MethodBase code) => WaitingMethod.NameOf(code) + Lambda.Match($"{code.Name} {code.DeclaringType!.Name}");
 
     /// <summary>Notes a new task. One of <c>Task.Run</c> must not have ended.</summary>
     public void Note(Task task)
@@ -53,19 +73,29 @@ internal sealed class GrowthWatch
     /// <param name="isAlive">Returns whether it can still act.</param>
     public void Note(MethodBase? code, object instance, Func<bool> isAlive)
     {
-        if (code?.DeclaringType is null || _cycle == Cycles)
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        if (code?.DeclaringType is null || _cycle == CyclesMax)
         {
             return;
         }
 
-        Work work = WorkOf(WaitingMethod.NameOf(code));
+        Work work = WorkOf(NameOf(code));
         bool isNew = work.Seen.Add(instance);
         work.Alive[instance] = isAlive;
-        work.IsBegunAgain |= isNew && !IsResting && _cycle == Judged;
+        work.Begins[_cycle] |= isNew && !IsResting;
         work.Recurs |= isNew && IsResting && _cycle == Last;
         if (IsResting)
         {
             work.Count(_cycle);
+        }
+    }
+
+    /// <summary>Notes an exception. A file or a port that has leaked does not multiply, but fails the calls of later components.</summary>
+    public void Note(Exception exception)
+    {
+        if (_cycle < CyclesMax && FailedCalls.ReportsTransport(exception))
+        {
+            _failedCalls[_cycle]++;
         }
     }
 
@@ -74,7 +104,7 @@ internal sealed class GrowthWatch
     {
         foreach ((string name, int count) in resources.CountBy(static name => name))
         {
-            WorkOf(name).Most[_cycle] = count;
+            (WorkOf(name).Most[_cycle], WorkOf(name).IsResource) = (count, true);
         }
 
         _works.Values.ToList().ForEach(work => work.Count(_cycle));
@@ -98,8 +128,9 @@ internal sealed class GrowthWatch
             .Select(static entry => entry.StableName));
     }
 
-    public Growth Conclude() =>
-        new(_works.ToDictionary(static one => one.Key, static one => (one.Value.Repetition, one.Value.Most[Last])));
+    /// <summary>Nothing is known unless the first process has made its cycles.</summary>
+    public Growth Conclude() => new(_works.Where(_ => NeedsNewProcess)
+        .ToDictionary(static one => one.Key, one => (RepetitionOf(one.Value), one.Value.Most[Last])));
 
     private static async Task PassAsync(World world)
     {
@@ -112,6 +143,16 @@ internal sealed class GrowthWatch
         }
     }
 
+    private Repetition RepetitionOf(Work work) => work switch
+    {
+        _ when work.Most[Last] > work.Most[Judged] && (work.IsResource || work.Most[Judged] > 0) => Repetition.Multiplies,
+        { IsResource: true } => work.Most[Cycles..].All(static count => count > 0) && _failedCalls[Judged] <= _failedCalls[0]
+            ? Repetition.OncePerProcess : Repetition.Ends,
+        { Begins: [true, false, false, false, true, true] } => Repetition.OncePerProcess,
+        { Recurs: true } when work.Begins[Judged] => Repetition.Recurs,
+        _ => work.Begins[Judged] && work.Begins[..Judged].Contains(true) ? Repetition.Ends : Repetition.Seldom,
+    };
+
     private Work WorkOf(string name) => _works.GetValueOrDefault(name) ?? (_works[name] = new Work());
 
     private sealed class Work
@@ -120,16 +161,16 @@ internal sealed class GrowthWatch
 
         public Dictionary<object, Func<bool>> Alive { get; } = new(ReferenceEqualityComparer.Instance);
 
-        /// <summary>For each cycle, the largest number that was alive during the rest.</summary>
-        public int[] Most { get; } = new int[Cycles];
+        /// <summary>For each cycle, the largest number that was alive during the rest, or else at the end.</summary>
+        public int[] Most { get; } = new int[CyclesMax];
 
-        public bool IsBegunAgain { get; set; }
+        /// <summary>For each cycle, whether one has begun before the rest.</summary>
+        public bool[] Begins { get; } = new bool[CyclesMax];
 
         /// <summary>Whether it also begins while there is no component.</summary>
         public bool Recurs { get; set; }
 
-        public Repetition Repetition => Most[Last] > Most[Judged] ? Repetition.Multiplies
-            : !IsBegunAgain || Recurs ? Repetition.Never : Repetition.Ends;
+        public bool IsResource { get; set; }
 
         public void Count(int cycle)
         {

@@ -7,17 +7,25 @@ namespace SimGraph.Simulation.Kernel.Leaks;
 /// <param name="growth">Is called only if something may be a leak, because its answer is costly.</param>
 internal sealed class LeakVerdict(RunFindings findings, string check, Func<IReadOnlyList<Leftover>, string> messageOf, Func<Growth> growth)
 {
-    private Violation[] _unawaited = [];
+    private Leftover[] _unawaited = [];
+
+    /// <summary>Fixes the text of each leak, which would change when its work continues.</summary>
+    public static Leftover[] Described(Leftover[] work)
+    {
+        Array.ForEach(Array.FindAll(work, static one => one.IsLeak), static leak => leak.ToString());
+        return work;
+    }
 
     /// <summary>Notes the work that the stop had to await, at the moment when it returns.</summary>
-    public void NoteUnawaited(IEnumerable<Leftover> work) =>
-        _unawaited = ViolationsOf(Judge([.. work.Where(static one => !one.EndsByDispose)]), isCancelled: true);
+    public void NoteUnawaited(IEnumerable<Leftover> work) => _unawaited = Described([.. work.Where(static one => !one.EndsByDispose)]);
 
     /// <param name="left">What is alive when the queued continuations have run.</param>
     /// <param name="ended">What nothing has awaited, and has ended within those continuations.</param>
     public Violation[] Conclude(Leftover[] left, IEnumerable<Leftover> ended)
     {
-        left = Judge(left);
+        Leftover[] all = [.. left, .. _unawaited.Where(one => !Array.Exists(left, stays => stays.Name == one.Name))];
+        all = Array.Exists(all, static one => one is { IsLeak: true, Work: not null }) ? growth().Judge(all) : all;
+        left = all[..left.Length];
         foreach (Leftover harmless in left.Where(one => !Array.Exists(left, other => other.IsLeak && other.Name == one.Name)))
         {
             findings.CountHarmless(harmless.Name, harmless.Kind switch
@@ -36,12 +44,9 @@ internal sealed class LeakVerdict(RunFindings findings, string check, Func<IRead
         return
         [
             .. ViolationsOf(left, isCancelled: false),
-            .. _unawaited.Where(one => !Array.Exists(left, stays => stays.Name == one.Leak)),
+            .. ViolationsOf(all[left.Length..], isCancelled: true),
         ];
     }
-
-    private Leftover[] Judge(Leftover[] all) => Array.ConvertAll(all, left => left is { IsLeak: true, Work: not null }
-        ? growth().Judge(left, all.Count(other => other.Work == left.Work && other.Subject.GetType() == left.Subject.GetType())) : left);
 
     // Each has the message of all, with its own work first.
     private Violation[] ViolationsOf(IEnumerable<Leftover> leaks, bool isCancelled)

@@ -18,8 +18,13 @@ internal sealed record Leftover(string Name, LeftoverKind Kind, object Subject)
     /// <summary>Its name in a <see cref="Growth"/>; null if it can only be the component's.</summary>
     public string? Work { get; init; }
 
-    /// <summary>Whether a static field keeps it.</summary>
-    public bool IsKept { get; init; }
+    /// <summary>The task of the outermost method, if it is a part of such work.</summary>
+    public Task? Root { get; init; }
+
+    public Keeper Keeper { get; init; }
+
+    /// <summary>Whether a method of the stopped component has called it, and has not awaited it.</summary>
+    public bool IsCalledByComponent { get; init; }
 
     /// <summary>Whether its object can only be ended by a <c>Dispose</c>, which cannot wait.</summary>
     public bool EndsByDispose { get; init; }
@@ -55,4 +60,16 @@ internal enum LeftoverKind
 
     /// <summary>Work that a static field keeps, and whose growth is not known.</summary>
     Undecided,
+}
+
+/// <summary>How the static fields of its assembly keep some work.</summary>
+internal enum Keeper
+{
+    None,
+
+    /// <summary>Through a field that any start may have assigned.</summary>
+    Field,
+
+    /// <summary>Through a <c>Lazy</c>, as a timer in a field of its own, or through any field of a package.</summary>
+    Singleton,
 }

@@ -11,11 +11,13 @@ namespace SimGraph.Simulation.Kernel.Leaks;
 /// <param name="component">The object that has been stopped. What only it leads to is its own.</param>
 internal sealed class ProcessObjects(StaticFields? statics, object? component)
 {
-    private readonly Dictionary<Assembly, HashSet<object>> _kept = [];
+    private readonly Dictionary<(Assembly, Keeper), HashSet<object>> _kept = [];
 
-    /// <summary>Whether the process keeps a timer, a task or a thread, or the object whose method it runs.</summary>
-    public bool Keeps(Assembly assembly, params object?[] parts) => Array.Exists(parts, part => part is not null && part != component
-        && part.GetType().Name is not "<>c" && KeptBy(assembly).Contains(part));
+    /// <summary>Says how the process keeps a timer, a task or a thread, or the object whose method it runs.</summary>
+    public Keeper KeeperOf(Assembly assembly, params object?[] parts) => Array.Find(
+        [Keeper.Singleton, Keeper.Field],
+        keeper => Array.Exists(parts, part => part is not null && part != component && part.GetType().Name is not "<>c"
+            && KeptBy(assembly, keeper).Contains(part)));
 
     /// <summary>
     /// Returns the tasks, channels and similar objects that the code of an assembly can signal at any time: those that the process keeps,
@@ -27,7 +29,7 @@ internal sealed class ProcessObjects(StaticFields? statics, object? component)
             ? handlers.GetInvocationList().Select(static handler => handler.Target).Where(target => target?.GetType().Name is not "<>c")
             : value.GetType().Assembly == assembly ? References.PartsOf(value).Where(static part => part is not Delegate) : [];
 
-        HashSet<object> kept = KeptBy(assembly);
+        HashSet<object> kept = KeptBy(assembly, Keeper.Field);
         return kept.Concat(References.From(kept.OfType<Delegate>(), PartsOf))
             .Where(static one => one is not Delegate && !IsCollection(one.GetType()) && Resumptions.PassesSignals(one.GetType()));
     }
@@ -39,13 +41,15 @@ internal sealed class ProcessObjects(StaticFields? statics, object? component)
     private static bool IsHolder(Type type) =>
         type.Name is "Lazy`1" or nameof(Timer) or nameof(PeriodicTimer) or "TimerHolder" or "SystemTimeProviderTimer";
 
-    private HashSet<object> KeptBy(Assembly assembly)
+    private HashSet<object> KeptBy(Assembly assembly, Keeper keeper)
     {
         IEnumerable<object?> PartsOf(object value) => value != component && value is not Delegate && value.GetType() is var type
             && (IsCollection(type) ? !CodeOwners.IsOfUser(assembly) : type.Assembly == assembly || IsHolder(type))
             ? References.PartsOf(value) : [];
 
-        return _kept.GetValueOrDefault(assembly)
-            ?? (_kept[assembly] = new(References.From(statics?.ValuesIn(assembly) ?? [], PartsOf), ReferenceEqualityComparer.Instance));
+        IEnumerable<object> roots = (statics?.ValuesIn(assembly) ?? []).OfType<object>()
+            .Where(root => keeper == Keeper.Field || !CodeOwners.IsOfUser(assembly) || IsHolder(root.GetType()));
+        return _kept.GetValueOrDefault((assembly, keeper))
+            ?? (_kept[(assembly, keeper)] = new(References.From(roots, PartsOf), ReferenceEqualityComparer.Instance));
     }
 }

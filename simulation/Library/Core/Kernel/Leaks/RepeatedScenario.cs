@@ -1,7 +1,8 @@
-// The program of a machine is its component, and only the scenario knows how to use it. So a further world plays the whole scenario four
-// times, without random faults. There the process of that machine outlives its program, and the next boot runs the program in it again.
+// The program of a machine is its component, and only the scenario knows how to use it. So a further world plays the whole scenario
+// several times, without random faults. There the process of that machine outlives its program, and the next boot runs the program in it.
 //
-// Few scenarios need this, so it waits until a stop has left some work. Its result depends on no seed, and thus changes no run.
+// Few scenarios need this, so it waits for the end of a run whose stop has left work.
+// Its result depends on no seed, and thus changes no run.
 
 using System.Collections.Concurrent;
 using SimGraph.Runtime;
@@ -36,33 +37,31 @@ internal sealed class RepeatedScenario(Func<World, IPlatform, Task> scenario, Fu
 
     private Growth Measure(string name)
     {
-        Growth growth = Growth.Unknown;
         var watch = new GrowthWatch();
         async Task RepeatAsync(World world, IPlatform harness)
         {
-            for (int round = 1; round <= GrowthWatch.Cycles; round++)
+            for (Incarnation? first = null; !watch.IsComplete;)
             {
-                // An assertion may fail on the files of an earlier round. That does no harm if the program has already returned.
+                // An assertion may fail on the files of an earlier round. The round then only begins less work.
                 int boots = world.FindMachine(name)?.Boots ?? 0;
-                Task played = scenario(world, harness);
-                await played.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-                if (world.FindMachine(name) is not { Process: { } process } kept || kept.Boots == boots || process.Number != 1
-                    || !(played.IsCompletedSuccessfully || process.Exited.IsCompleted))
+                await scenario(world, harness)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+                if (world.FindMachine(name) is not { Process: { } process } kept || kept.Boots == boots
+                    || (!watch.NeedsNewProcess && (first ??= process) != process))
                 {
                     return;
                 }
 
                 await EndRoundAsync(world, kept);
                 await watch.EndCycleAsync(process);
+                (watch.NeedsNewProcess ? kept : null)?.Crash();
             }
-
-            growth = watch.Conclude();
         }
 
         // The thread of the calling run has that run's state.
         var thread = new Thread(() => new World(options() with { Repeated = (name, watch) }).Run(RepeatAsync)) { IsBackground = true };
         thread.UnsafeStart();
         thread.Join();
-        return growth;
+        return watch.Conclude();
     }
 }

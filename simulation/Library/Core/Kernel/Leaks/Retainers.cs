@@ -16,23 +16,40 @@ internal static class Retainers
         RuntimeMembers.Type("System.Threading.TimerQueue"), RuntimeMembers.Type("System.Reflection.LoaderAllocator"),
     ];
 
-    /// <summary>Returns the name of the field from which all the objects are nearest; null if no field keeps them all.</summary>
-    public static string? Of(StaticFields statics, IReadOnlyList<object> objects)
+    /// <summary>Returns the name of the field from which all the components are nearest; null if no field keeps them all.</summary>
+    public static string? Of(Incarnation process, IReadOnlyList<object> components)
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        int? DistanceFrom(params IEnumerable<object?> roots) => References.From(roots, PartsOf).Take(ObjectsMax).Index()
-            .Where(one => objects.Contains(one.Item, ReferenceEqualityComparer.Instance)).Skip(objects.Count - 1)
-            .Select(static one => (int?)one.Index).FirstOrDefault();
 
-        (FieldInfo Field, object? Value)[] fields = [.. statics.All];
-        return DistanceFrom(fields.Select(static one => one.Value)) is null ? null : (
-            from one in fields
-            let distance = DistanceFrom(one.Value)
-            let name = $"{one.Field.DeclaringType}.{one.Field.Name.TrimStart('<').Split('>')[0]}"
-            where distance is not null
-            select (distance, name)).OrderBy(static one => one.distance).ThenBy(static one => one.name, StringComparer.Ordinal)
-            .Select(static one => one.name).FirstOrDefault();
+        // A part of a component counts where it is a handler. Other parts may be plain data in a cache.
+        Dictionary<object, object?> owners = new(ReferenceEqualityComparer.Instance);
+        foreach ((object part, object owner) in components.SelectMany(static one => OwnPartsOf(one).Select(part => (part, one))))
+        {
+            owners[part] = owners.TryGetValue(part, out object? other) && other != owner ? null : owner;
+        }
+
+        object? ComponentOf(object value) => components.FirstOrDefault(one => one == value)
+            ?? (value is Delegate { Target: { } target }
+                ? owners.GetValueOrDefault(RuntimeMembers.Read(target, "<>4__this") ?? target) : null);
+        int? DistanceFrom(params IEnumerable<object?> roots) => References.From(roots, PartsOf).Take(ObjectsMax).Select(ComponentOf).Index()
+            .Where(static one => one.Item is not null).DistinctBy(static one => one.Item, ReferenceEqualityComparer.Instance)
+            .Skip(components.Count - 1).Select(static one => (int?)one.Index).FirstOrDefault();
+
+        (string Name, object? Value)[] fields =
+        [
+            .. from one in (process.Intercepted as StaticFields)?.All ?? []
+               select ($"{one.Field.DeclaringType}.{one.Field.Name.TrimStart('<').Split('>')[0]}", one.Value),
+            .. from handlers in process.Handlers is { } own ? References.PartsOf(own).OfType<Delegate>() : []
+               select ("System.AppDomain.CurrentDomain", (object?)handlers),
+        ];
+        return DistanceFrom(fields.Select(static one => one.Value)) is null ? null : fields
+            .Select(one => (one.Name, Distance: DistanceFrom(one.Value))).Where(static one => one.Distance is not null)
+            .OrderBy(static one => one.Distance).ThenBy(static one => one.Name, StringComparer.Ordinal)
+            .Select(static one => one.Name).FirstOrDefault();
     }
+
+    private static IEnumerable<object> OwnPartsOf(object component) =>
+        References.From([component], static value => CodeOwners.IsOfUser(value.GetType().Assembly) ? PartsOf(value) : []);
 
     private static IEnumerable<object?> PartsOf(object value) => value.GetType() is var type && !Array.Exists(Ends, type.IsAssignableTo)
         && (type.IsArray || CallSites.IsOwn(type) || DotNetCode.Includes(type.Assembly)) ? References.PartsOf(value) : [];

@@ -121,6 +121,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
             // The scenario may catch an assertion to try it again. In a program, a retry loop or an error page would hide it.
             _assertion ??= process.Machine != world.Harness && Assertions.IsFailure(exception)
                 ? (exception, process.Machine, world.Now) : null;
+            process.NoteThrown(exception);
             _mistakes.NoteThrown(process, exception);
             world.Interceptor?.NoteThrown(process, exception);
         }
