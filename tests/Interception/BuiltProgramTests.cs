@@ -143,6 +143,27 @@ public sealed class BuiltProgramTests
     }
 
     [Theory]
+    [InlineData(MachineFaultKind.Crash, "liveness.no-recovery")]
+    [InlineData(MachineFaultKind.ClockDrift, null)]
+    public void A_server_must_not_stop_itself_because_of_a_fault(MachineFaultKind kind, string? violation) => Assert.Equal(
+        violation,
+        Runs.Of(async (world, harness) =>
+        {
+            Machine peer = world.AddMachine("peer", new()), server = world.AddMachine("server", new());
+            peer.Boot(new BuiltProgram("Diary"));
+            server.Boot(new BuiltProgram("Diary", "--Relays=http://peer/about"));
+            await Task.Delay(1000);
+            using var http = new HttpClient();
+            Task faults = RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), [peer], new() { Kinds = [kind] });
+            for (; !faults.IsCompleted; await Task.Delay(500))
+            {
+                await Record.ExceptionAsync(() => http.GetStringAsync("http://server/relay"));
+            }
+
+            await faults;
+        }).Violation?.Name);
+
+    [Theory]
     [InlineData("Dairy", "(Diary, OldDiary, SimGraph.")]
     [InlineData("OrdinaryLibrary", "with an entry point")]
     [InlineData("expected.txt", "with an entry point")]

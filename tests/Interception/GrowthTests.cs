@@ -65,7 +65,7 @@ public sealed class GrowthTests
                 await world.AddMachine("server", new()).Boot(async (_, _) =>
                 {
                     Ticker.Loop ??= Part.WaitAsync(Timeout.Infinite);
-                    await Task.Delay(10);
+                    await Task.Delay(10, CancellationToken.None);
                     events.Add("ended");
                 }).Exited;
                 Assert.Single(events);

@@ -20,6 +20,7 @@ public sealed class MistakeTests
     [InlineData("empty", "everything", "unhandled.InvalidOperationException")]
     [InlineData("key", "by a test", null)]
     [InlineData("text", "everything", null)]
+    [InlineData("date", "everything", null)]
     [InlineData("own", "everything", null)]
     public void A_mistake_is_handled_only_where_its_type_is_named(string mistake, string catches, string? expected)
     {
@@ -50,23 +51,50 @@ public sealed class MistakeTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void A_worker_that_has_died_is_reported_while_its_process_runs(bool repeats)
+    [InlineData(nameof(WrapAsync), false)]
+    [InlineData(nameof(AnswerAsync), false)]
+    [InlineData(nameof(CatchFirstOfTwoAsync), false)]
+    [InlineData(nameof(CatchElsewhereAsync), true)]
+    [InlineData(nameof(LogInContinuationAsync), true)]
+    public void Only_the_block_that_gets_a_mistake_can_name_it(string how, bool fails) => Assert.Equal(
+        fails ? "unhandled.KeyNotFoundException" : null,
+        Runs.Of(_ => Record.ExceptionAsync(how switch
+        {
+            nameof(WrapAsync) => WrapAsync,
+            nameof(AnswerAsync) => AnswerAsync,
+            nameof(CatchFirstOfTwoAsync) => CatchFirstOfTwoAsync,
+            nameof(CatchElsewhereAsync) => CatchElsewhereAsync,
+            _ => LogInContinuationAsync,
+        }).AsTask()).Violation?.Name);
+
+    [Theory]
+    [InlineData("loop", "unhandled.InvalidDataException")]
+    [InlineData("parallel", "unhandled.InvalidDataException")]
+    [InlineData("timeout", "unhandled.TaskCanceledException")]
+    [InlineData("list", null)]
+    [InlineData("once", null)]
+    public void A_worker_that_has_died_is_reported_while_its_process_runs(string work, string? expected)
     {
         RunResult result = Runs.Of((world, _) =>
         {
             world.AddMachine("server", new()).Boot(async (_, stop) =>
             {
-                Task kept = repeats ? RepeatAsync() : FailLaterAsync();
+                Task kept = work switch
+                {
+                    "loop" => RepeatAsync(FailLaterAsync),
+                    "parallel" => Parallel.ForEachAsync([1], stop, static async (_, _) => await FailLaterAsync()),
+                    "timeout" => RepeatAsync(TimeOutAsync),
+                    "list" => VisitAsync([1, 2]),
+                    _ => FailLaterAsync(),
+                };
                 await Task.Delay(Timeout.Infinite, stop);
                 await kept;
             });
             return Task.Delay(5000);
         });
 
-        Assert.Equal(repeats ? "unhandled.InvalidDataException" : null, result.Violation?.Name);
-        Assert.Equal(!repeats, RunFindings.Describe(result.Counters).Contains(nameof(FailLaterAsync), StringComparison.Ordinal));
+        Assert.Equal(expected, result.Violation?.Name);
+        Assert.Equal(expected is null, RunFindings.Describe(result.Counters).Contains("InvalidData", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -111,6 +139,7 @@ public sealed class MistakeTests
         "key" => new Dictionary<int, int>()[1],
         "empty" => new Queue<int>().Dequeue(),
         "text" => int.Parse(mistake, CultureInfo.InvariantCulture),
+        "date" => new DateOnly(2027, 2, 30).Day,
         "own" => throw new InvalidOperationException("the queue is full"),
         _ => 0,
     });
@@ -121,11 +150,102 @@ public sealed class MistakeTests
         throw new InvalidDataException();
     }
 
-    private static async Task RepeatAsync()
+    private static async Task TimeOutAsync()
+    {
+        await Task.Delay(100);
+        throw new TaskCanceledException("as from HttpClient", new TimeoutException());
+    }
+
+    private static async Task RepeatAsync(Func<Task> step)
     {
         while (true)
+        {
+            await step();
+        }
+    }
+
+    private static async Task VisitAsync(List<int> items)
+    {
+        foreach (int _ in items)
         {
             await FailLaterAsync();
         }
     }
+
+    private static async Task MissKeyAsync()
+    {
+        await Task.Delay(100);
+        Make("key");
+    }
+
+    private static async Task WrapAsync()
+    {
+        void Find()
+        {
+            try
+            {
+                Make("key");
+            }
+            catch (KeyNotFoundException error)
+            {
+                throw new InvalidDataException("no such order", error);
+            }
+        }
+
+        try
+        {
+            Find();
+        }
+        catch (InvalidDataException)
+        {
+            await Task.Yield();
+        }
+    }
+
+    private static async Task AnswerAsync()
+    {
+        static async Task SendAsync(Exception error) => await Task.Delay(error is KeyNotFoundException ? 1 : 2);
+        try
+        {
+            await MissKeyAsync();
+        }
+        catch (Exception error)
+        {
+            await SendAsync(error);
+        }
+    }
+
+    private static async Task CatchFirstOfTwoAsync()
+    {
+        try
+        {
+            await Task.WhenAll(MissKeyAsync(), MissKeyAsync());
+        }
+        catch (KeyNotFoundException)
+        {
+        }
+    }
+
+    private static async Task CatchElsewhereAsync()
+    {
+        try
+        {
+            await Task.Yield();
+        }
+        catch (KeyNotFoundException)
+        {
+            return;
+        }
+
+        try
+        {
+            await MissKeyAsync();
+        }
+        catch (Exception)
+        {
+        }
+    }
+
+    private static Task LogInContinuationAsync() =>
+        MissKeyAsync().ContinueWith(static task => GC.KeepAlive(task.Exception), TaskScheduler.Default);
 }

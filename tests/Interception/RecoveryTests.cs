@@ -17,26 +17,67 @@ public sealed class RecoveryTests
     private static readonly RandomFaultOptions Crashes = new() { Kinds = [MachineFaultKind.Crash] };
 
     [Theory]
-    [InlineData(30, null)]
-    [InlineData(3600, "liveness.no-recovery in GET /")]
-    public void A_route_must_work_again(int secondsOfBreak, string? expected) => Assert.Equal(expected, FindingOf(Crashes, stop =>
+    [InlineData(30, 500, false, null)]
+    [InlineData(3600, 500, false, "liveness.no-recovery in GET /")]
+    [InlineData(3600, 5000, false, "liveness.no-recovery in GET /")]
+    [InlineData(30, 500, true, null)]
+    [InlineData(3600, 500, true, "liveness.no-recovery in GET /")]
+    public void A_route_must_work_again(int secondsOfBreak, int pause, bool hangs, string? expected)
     {
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
-        WebApplication app = builder.Build();
         DateTime brokenUntil = default;
-        app.MapGet("/", async () =>
+        async Task<IResult> HandleAsync(CancellationToken aborted)
         {
             bool isUp = DateTime.UtcNow >= brokenUntil;
+            await Task.Delay(hangs && !isUp ? Timeout.Infinite : 0, aborted);
             if (isUp && !await ReachesStoreAsync())
             {
                 (isUp, brokenUntil) = (false, DateTime.UtcNow.AddSeconds(secondsOfBreak));
             }
 
             return Results.StatusCode(isUp ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
-        });
-        return Task.WhenAll(app.RunAsync(stop), PollAsync(stop));
-    }));
+        }
+
+        Assert.Equal(expected, FindingOf(Crashes, stop => Task.WhenAll(ServeAsync(HandleAsync, stop), PollAsync(pause, stop))));
+    }
+
+    [Theory]
+    [InlineData("breaker", null)]
+    [InlineData("same request again", "unhandled.InvalidOperationException")]
+    public void A_fault_explains_a_refusal_on_purpose_and_no_misuse(string client, string? expected)
+    {
+        static async Task ResendAsync()
+        {
+            using var http = new HttpClient { Timeout = TimeSpan.FromMilliseconds(300) };
+            using var request = new HttpRequestMessage(HttpMethod.Get, "http://store:7000/");
+            if (await Record.ExceptionAsync(() => http.SendAsync(request)) is HttpRequestException)
+            {
+                await http.SendAsync(request);
+            }
+        }
+
+        Func<Task> handle = client == "breaker" ? new Breaker().CallAsync : ResendAsync;
+        Assert.Equal(expected, FindingOf(Crashes, stop => Task.WhenAll(ServeAsync(handle, stop), PollAsync(500, stop)))?.Split(' ')[0]);
+    }
+
+    [Fact]
+    public void A_loop_may_skip_bad_records_for_ever() => Assert.Null(FindingOf(Crashes, static async stop =>
+    {
+        for (; ; await Task.Delay(500, stop))
+        {
+            using var client = new TcpClient();
+            try
+            {
+                await client.ConnectAsync("store", 7000, stop);
+                await client.GetStream().ReadExactlyAsync(new byte[1], stop);
+                throw new InvalidDataException("a malformed record");
+            }
+#pragma warning disable CA1031 // Such a loop is the subject.
+            catch (Exception)
+#pragma warning restore CA1031
+            {
+            }
+        }
+    }, greets: true));
 
     [Theory]
     [InlineData("store", true, false)]
@@ -110,7 +151,7 @@ public sealed class RecoveryTests
             {
                 long writes = 0;
                 Machine[] replicas = [.. Enumerable.Range(1, 3).Select(number => world.AddMachine($"r{number}", new()))];
-                Array.ForEach(replicas, static replica => replica.Boot(static (_, stop) => AcceptAsync(stop)));
+                Array.ForEach(replicas, static replica => replica.Boot(static (_, stop) => AcceptAsync(greets: false, stop)));
                 world.AddMachine("writer", new()).Boot(async (_, stop) =>
                 {
                     for (; ; await Task.Delay(200, stop))
@@ -123,15 +164,45 @@ public sealed class RecoveryTests
             },
             (ulong)seed).Violation?.Name).FirstOrDefault(static name => name is not null));
 
-    private static string? FindingOf(RandomFaultOptions faults, Func<CancellationToken, Task> server) => Runs.Of(async (world, harness) =>
+    [Fact]
+    public void A_server_that_the_scenario_cannot_reach_owes_it_no_progress() => Assert.All(
+        Enumerable.Range(1, 10),
+        static seed => Assert.Null(Runs.Of(
+            static async (world, harness) =>
+            {
+                long calls = 0;
+                Machine store = world.AddMachine("store", new());
+                store.Boot(static (_, stop) => AcceptAsync(greets: false, stop));
+                var options = new RandomFaultOptions { Kinds = [MachineFaultKind.CutOff], Progress = () => calls };
+                Task faults = RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), [store], options);
+                for (; !faults.IsCompleted; await Task.Delay(500))
+                {
+                    calls += await ReachesStoreAsync() ? 1 : 0;
+                }
+
+                await faults;
+            },
+            (ulong)seed).Violation));
+
+    private static string? FindingOf(RandomFaultOptions faults, Func<CancellationToken, Task> server, bool greets = false) =>
+        Runs.Of(async (world, harness) =>
+        {
+            Machine store = world.AddMachine("store", new());
+            store.Boot((_, stop) => AcceptAsync(greets, stop));
+            await Task.Delay(100);
+            world.AddMachine("server", new()).Boot((_, stop) => server(stop));
+            await Task.Delay(2000);
+            await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), [store], faults);
+        }).Violation is { } violation ? RunFindings.NameOf(violation) : null;
+
+    private static Task ServeAsync(Delegate handler, CancellationToken stop)
     {
-        Machine store = world.AddMachine("store", new());
-        store.Boot(static (_, stop) => AcceptAsync(stop));
-        await Task.Delay(100);
-        world.AddMachine("server", new()).Boot((_, stop) => server(stop));
-        await Task.Delay(2000);
-        await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), [store], faults);
-    }).Violation is { } violation ? RunFindings.NameOf(violation) : null;
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        WebApplication app = builder.Build();
+        app.MapGet("/", handler);
+        return app.RunAsync(stop);
+    }
 
     private static async Task<bool> ReachesStoreAsync(string host = "store")
     {
@@ -140,17 +211,17 @@ public sealed class RecoveryTests
         return await Record.ExceptionAsync(() => client.ConnectAsync(host, 7000, limit.Token).AsTask()) is null;
     }
 
-    private static async Task PollAsync(CancellationToken stop)
+    private static async Task PollAsync(int pause, CancellationToken stop)
     {
-        using var http = new HttpClient();
-        while (true)
+        using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(2) };
+        await Task.Delay(100, stop);
+        for (; ; await Task.Delay(pause, stop))
         {
-            await Task.Delay(500, stop);
-            await http.GetAsync("http://server/", stop);
+            Assert.True(await Record.ExceptionAsync(() => http.GetAsync("http://server/", stop)) is null or TaskCanceledException);
         }
     }
 
-    private static async Task AcceptAsync(CancellationToken stop)
+    private static async Task AcceptAsync(bool greets, CancellationToken stop)
     {
         using var listener = new TcpListener(IPAddress.Any, 7000);
         List<TcpClient> clients = [];
@@ -160,11 +231,31 @@ public sealed class RecoveryTests
             while (true)
             {
                 clients.Add(await listener.AcceptTcpClientAsync(stop));
+                await (greets ? clients[^1].GetStream().WriteAsync(new byte[1], stop) : default);
             }
         }
         finally
         {
             clients.ForEach(static client => client.Dispose());
+        }
+    }
+
+    private sealed class Breaker
+    {
+        private DateTime _openUntil;
+
+        public async Task CallAsync()
+        {
+            using var client = new TcpClient();
+            try
+            {
+                await (DateTime.UtcNow < _openUntil ? throw new InvalidOperationException("open") : client.ConnectAsync("store", 7000));
+            }
+            catch (SocketException)
+            {
+                _openUntil = DateTime.UtcNow.AddSeconds(5);
+                throw;
+            }
         }
     }
 

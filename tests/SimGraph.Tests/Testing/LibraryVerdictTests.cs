@@ -68,6 +68,19 @@ public sealed class LibraryVerdictTests
         }).Violation?.Name);
 
     [Fact]
+    public void A_deadlock_is_named_after_the_innermost_method_of_each_machine()
+    {
+        Violation? deadlock = new World(new WorldOptions { Seed = 1 }).Run(async (world, harness) =>
+        {
+            world.AddMachine("idle", new()).Boot((_, _) => IdleAsync());
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
+            await HangAsync();
+        }).Violation;
+
+        Assert.Matches("^liveness.deadlock in .*HangAsync.*, .*IdleAsync", RunFindings.NameOf(deadlock!));
+    }
+
+    [Fact]
     public void An_interrupt_ends_a_long_test_which_then_does_not_pass()
     {
         using var interrupt = new CancellationTokenSource();
@@ -120,6 +133,10 @@ public sealed class LibraryVerdictTests
         async Task WorkAsync() => await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), stop);
         await WorkAsync().WaitAsync(TimeSpan.FromSeconds(9), platform.Clock, stop);
     }));
+
+    private static async Task IdleAsync() => await new TaskCompletionSource().Task;
+
+    private static async Task HangAsync() => await new TaskCompletionSource().Task;
 
     private static async Task AcceptAndForgetAsync(IListener listener, CancellationToken stop) => await listener.AcceptAsync(stop);
 

@@ -24,6 +24,10 @@ public sealed class RepeatCommandTests
         RepeatCommand.Of(new("A_test", "N.C") { RandomSeed = 42 }, "testhost", "/usr/bin/dotnet", ["testhost.dll"], isXunit: false));
 
     [Fact]
+    public void Without_VSTest_that_seed_is_in_a_variable() => Assert.Matches(
+        "NUnit.RandomSeed=42|_RUNSETTINGS.*<RandomSeed>42<", RepeatCommand.With(new("A_test", "N.C") { RandomSeed = 42 }));
+
+    [Fact]
     public void This_program_gets_no_option_of_its_other_runner() =>
         Assert.DoesNotMatch("^(?!dotnet test).*--filter-method", RepeatCommand.With(new("A_test", "N.C")));
 

@@ -75,11 +75,12 @@ public static class RandomFaults
         }
     }
 
-    // Any other machine may be a client, whose links the faults also cut.
+    // The scenario or any other machine may be a client, whose links the faults also cut.
     private static Task WatchAsync(World world, IPlatform harness, IReadOnlyList<Machine> machines, Func<long> progress, Task end)
     {
         var check = new ProgressCheck(world, harness.Clock, ProgressTimeout, () => Health.Describe(world, machines));
         bool HasMajority() => machines.Any(member => Health.HasMajority(member, machines))
+            && machines.Count(member => Health.IsHealthy(member) && Health.AreConnected(world.Harness, member)) > machines.Count / 2
             && world.Machines.Except(machines).All(other => !other.IsOn || Health.HasMajority(other, machines));
         check.Add(new("liveness.no-progress", $"its {nameof(RandomFaultOptions.Progress)} has not changed", progress, HasMajority)
         {

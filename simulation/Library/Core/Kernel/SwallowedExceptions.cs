@@ -48,7 +48,7 @@ internal static class SwallowedExceptions
         {
             bool catches = block.Flags == ExceptionHandlingClauseOptions.Filter
                 || (block.Flags == ExceptionHandlingClauseOptions.Clause && block.CatchType!.IsInstanceOfType(exception));
-            if (!catches || offset < block.TryOffset || offset >= block.TryOffset + block.TryLength)
+            if (!catches || !CatchBlocks.Covers(block, offset))
             {
                 continue;
             }

@@ -27,14 +27,34 @@ internal static class UsedMembers
         }
     }
 
-    /// <summary>Whether a method jumps backwards.</summary>
-    public static bool HasLoop(MethodBase method) => (IfLoadable(method.GetMethodBody)?.GetILAsByteArray() ?? []) is var code
-        && Decode(code).Any(one => one.Code.OperandType switch
+    /// <summary>Whether a method has a loop that may be endless: one that neither counts nor enumerates a collection.</summary>
+    public static bool HasOpenLoop(MethodBase method)
+    {
+        byte[] code = IfLoadable(method.GetMethodBody)?.GetILAsByteArray() ?? [];
+        bool isBounded = false;
+        foreach ((OpCode instruction, int at) in Decode(code))
         {
-            OperandType.ShortInlineBrTarget => (sbyte)code[one.Operand] < 0,
-            OperandType.InlineBrTarget => BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(one.Operand)) < 0,
-            _ => false,
-        });
+            int Operand() => instruction.OperandType == OperandType.ShortInlineBrTarget ? (sbyte)code[at]
+                : BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(at));
+            string name = instruction.Name!.Split('.')[0];
+            if (instruction.OperandType is OperandType.ShortInlineBrTarget or OperandType.InlineBrTarget && Operand() < 0
+                && (name is "br" or "leave" || !(isBounded || name is "blt" or "ble" or "bgt" or "bge")))
+            {
+                return true;
+            }
+
+            // A debug build passes the condition through a variable.
+            isBounded = name switch
+            {
+                "clt" or "cgt" => true,
+                "call" => Resolve(method, Operand()) is { Name: "MoveNext" },
+                "stloc" or "ldloc" or "ldc" or "ceq" => isBounded,
+                _ => false,
+            };
+        }
+
+        return false;
+    }
 
     /// <summary>The instructions in some IL, each with the offset of its operand.</summary>
     public static IEnumerable<(OpCode Code, int Operand)> Decode(byte[] code)

@@ -21,8 +21,13 @@ internal sealed partial class BytePipe
     {
         if (_isBroken)
         {
-            // The reset has not reached the sender yet, so the write appears to succeed.
+            // The reset has not reached the sender yet, so the write appears to succeed. If that reset is lost, this write gets another.
             Discard(bytes);
+            if (!_receiver.Outgoing.IsInTransit && IsPassable)
+            {
+                _receiver.Outgoing.SendReset(bySender: false);
+            }
+
             return bytes.Length;
         }
 
@@ -98,6 +103,10 @@ internal sealed partial class BytePipe
             if (bySender)
             {
                 SenderVanished();
+            }
+            else
+            {
+                Launch(FlightKind.Reset, 0, 0);
             }
 
             return;

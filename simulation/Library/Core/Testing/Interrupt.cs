@@ -2,17 +2,19 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Notices Ctrl-C while a test runs. A test runner handles that signal itself, and then waits for its running tests.</summary>
-internal sealed class Interrupt : IDisposable
+/// <summary>Notices Ctrl-C. A test runner handles that signal itself, waits for its tests, and may start further rows.</summary>
+internal static class Interrupt
 {
-#pragma warning disable CA2213 // It holds no timer and no handle, and a handler may still be running.
-    private readonly CancellationTokenSource _source = new();
-#pragma warning restore CA2213
-    private readonly PosixSignalRegistration _registration;
+    private static readonly (CancellationToken Token, PosixSignalRegistration Registration) Listener = Listen();
 
-    public Interrupt() => _registration = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => _source.Cancel());
+    /// <summary>Stays cancelled for the rest of the process.</summary>
+    public static CancellationToken Token => Listener.Token;
 
-    public CancellationToken Token => _source.Token;
-
-    public void Dispose() => _registration.Dispose();
+    private static (CancellationToken, PosixSignalRegistration) Listen()
+    {
+#pragma warning disable CA2000 // It lasts as long as the process.
+        var source = new CancellationTokenSource();
+#pragma warning restore CA2000
+        return (source.Token, PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => source.Cancel()));
+    }
 }

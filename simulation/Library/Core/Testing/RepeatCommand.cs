@@ -32,6 +32,13 @@ internal static class RepeatCommand
 
         variables = test.Row?.Key is { } row ? [.. variables, (TestRow.Variable, row)] : variables;
 
+        // Microsoft.Testing.Platform has no option for NUnit's seed of random arguments.
+        if (test.RandomSeed is { } seed && !command.Contains(" NUnit.RandomSeed=", StringComparison.Ordinal))
+        {
+            string settings = FormattableString.Invariant($"<RunSettings><NUnit><RandomSeed>{seed}</RandomSeed></NUnit></RunSettings>");
+            variables = [.. variables, ("TESTINGPLATFORM_EXPERIMENTAL_VSTEST_RUNSETTINGS", settings)];
+        }
+
         // The program of xunit has no option against an empty selection. In PowerShell, the variable would stay set for other programs.
         if (command.Contains(" -method ", StringComparison.Ordinal) && !OperatingSystem.IsWindows())
         {
@@ -64,9 +71,7 @@ internal static class RepeatCommand
 
         string filter = isXunit ? $"--filter-method \"{test.XunitPattern}\"{(test.IsExplicit ? " --explicit on" : null)}"
             : test.TreeNode is { } node ? $"--treenode-filter \"{node}\""
-
-            // Only VSTest takes the seed of random arguments, so here all rows run.
-            : $"--filter {QuotedFilter(test.RandomSeed is null ? test.Filter : $"FullyQualifiedName~{test.XunitPattern}")}";
+            : $"--filter {QuotedFilter(test.Filter)}";
         if (arguments.Contains("--server") || arguments.Contains("--internal-msbuild-node"))
         {
             return $"dotnet test {(project is not "" && arguments.Contains("dotnettestcli") ? $"--project {project}" : null)}-- {filter}";

@@ -44,8 +44,7 @@ public static class SimulationTest
         using FalseSuccess.Scope running = FalseSuccess.ForbidExit();
         if (!TryRunSelected(scenario, options, name, variables))
         {
-            using var interrupt = new Interrupt();
-            TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name, interrupt.Token).Run(variables.Time ?? time)}");
+            TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name, Interrupt.Token).Run(variables.Time ?? time)}");
         }
     }
 
@@ -109,8 +108,7 @@ public static class SimulationTest
             return new ScheduleCoverage { Obstacle = "an environment variable has selected a single run" };
         }
 
-        using var interrupt = new Interrupt();
-        var timed = new TimedTest(scenario, options, name, interrupt.Token);
+        var timed = new TimedTest(scenario, options, name, Interrupt.Token);
         ScheduleCoverage coverage = timed.RunSchedules(preemptions, seed, variables.Time ?? time);
         TestOutput.WriteLine($"{name}: {coverage}");
         return coverage;

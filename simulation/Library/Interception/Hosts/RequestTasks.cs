@@ -17,24 +17,33 @@ internal sealed class RequestTasks(Incarnation process) : IStartupFilter
         SimulatedTask task = process.CreateTask("request", CancellationToken.None);
         task.Path = $"{context.Request.Method} {context.Request.Path}";
         task.IsRequest = true;
-        context.Response.OnStarting(() => NoteStatusAsync(context));
+        WatchOutcome(context);
         using SimulatedTask.Interruption asRequest = task.Enter();
         return serve(context);
     }
 
-    private Task NoteStatusAsync(HttpContext context)
+    // The server starts no response after an exception, and a handler that hangs completes none.
+    private void WatchOutcome(HttpContext context)
     {
-        string route = $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "*"}";
-        LastingErrors errors = InterceptedRun.Current.Part<LastingErrors>();
-        if (context.Response.StatusCode < StatusCodes.Status500InternalServerError)
+        (InterceptedRun run, bool isKnown) = (InterceptedRun.Current, false);
+        Task NoteAsync()
         {
-            errors.NoteSuccess(process, route);
-        }
-        else
-        {
-            errors.Note(process, route, exception: null, isOfFault: false);
+            if (!isKnown)
+            {
+                isKnown = true;
+                string route = $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "*"}";
+                int? status = context.RequestAborted.IsCancellationRequested ? null : context.Response.StatusCode;
+                run.Part<LastingErrors>().NoteRequest(process, route, status);
+            }
+
+            return Task.CompletedTask;
         }
 
-        return Task.CompletedTask;
+        context.Response.OnStarting(NoteAsync);
+        context.Response.OnCompleted(NoteAsync);
+        if (run.Causes.HasFaults)
+        {
+            context.RequestAborted.UnsafeRegister(unused => _ = NoteAsync(), state: null);
+        }
     }
 }

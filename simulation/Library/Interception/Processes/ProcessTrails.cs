@@ -38,8 +38,8 @@ internal sealed class ProcessTrails : WorkTrails
     public static void NoteResuming(object continuation)
     {
         if (InterceptedRun.Current.World.Scheduler.Trail is Carried { Trail.Fault.Peer: not null } carried
-            && InterceptedRun.Really(() => TaskInternals.TaskResumedBy(continuation) is { } task && TaskInternals.IsOfMethod(task)
-                ? task : null) is { } method)
+            && InterceptedRun.Really(() => TaskInternals.TaskResumedBy(continuation)) is { } method
+            && InterceptedRun.Really(() => TaskInternals.IsOfMethod(method)))
         {
             carried.Owner.OnResume(method);
         }

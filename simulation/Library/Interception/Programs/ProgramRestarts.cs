@@ -2,6 +2,7 @@
 // long as a fault explains the exception. A mistake, such as a null reference, has no such excuse, and neither has an endless crash loop.
 
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Interception.Hosts;
 using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Kernel;
 
@@ -37,6 +38,12 @@ internal sealed class ProgramRestarts
         (Incarnation ending, Machine machine) = (process.Incarnation, process.Machine);
         bool isAllowed = process.HasListened ? failure is not null && machine.Supervision.HasFlag(Supervision.ByPolicy)
             : machine.Supervision != Supervision.None && (failure is not null || _server == process.Build);
+        if (process.HasListened && failure is null && !machine.Supervision.HasFlag(Supervision.ByPolicy)
+            && !ending.StopRequest.IsCancellationRequested && IsExplained(process, failure))
+        {
+            InterceptedRun.Current.Part<LastingErrors>().NoteQuit(ending);
+        }
+
         if (!isAllowed || _inRow == RestartsInRowMax || !IsExplained(process, failure))
         {
             return false;

@@ -30,7 +30,10 @@ internal static class HandleDetours
         HostedSocket? socket = (family, type, protocol) switch
         {
             (V4 or V6, SocketType.Stream, ProtocolType.Tcp or ProtocolType.IP) =>
-                new TcpSocket(program, family == V6) { Opener = InterceptedRun.Really(CallSites.OwnMethods).FirstOrDefault()?.DeclaringType },
+                new TcpSocket(program, family == V6)
+                {
+                    Opener = InterceptedRun.Really(CallSites.OwnMethods).FirstOrDefault()?.DeclaringType,
+                },
             (V4 or V6, SocketType.Dgram, ProtocolType.Udp or ProtocolType.IP) => new UdpSocket(program, family == V6),
             (AddressFamily.Unix, SocketType.Stream, ProtocolType.IP) => new UnixSocket(program),
             (V4 or V6, SocketType.Stream, _) or (V4 or V6, SocketType.Dgram, ProtocolType.Tcp) or (AddressFamily.Unix, _, > 0) => null,

@@ -113,16 +113,15 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
     {
         Type type = origin.Exception.GetType();
         var witnesses = origin.Witnesses.Where(witness => origin.At - witness.Fault.At <= FaultMark.Lifetime);
-        if (isOwn(type))
+        if (isOwn(type) || LibraryOf(type) is not { } library)
         {
-            // Top-level statements put unrelated handlers into one class.
-            return TypesIn(origin.Exception).Select(Outermost).FirstOrDefault() is { FullName: not "Program" } thrower
-                ? witnesses.LastOrDefault(witness => witness.IsLasting && Outermost(witness.Method) == thrower).Fault : null;
-        }
-
-        if (LibraryOf(type) is not { } library)
-        {
-            return null;
+            // Top-level statements put unrelated handlers into one class. A type of .NET says less about its reason than one of the user,
+            // so the method that has seen the outage must be among those that it leaves.
+            Type[] types = [.. TypesIn(origin.Exception)];
+            return types.Select(Outermost).FirstOrDefault() is { FullName: not "Program" } thrower
+                ? witnesses.LastOrDefault(witness => witness.IsLasting && Outermost(witness.Method) == thrower
+                    && (isOwn(type) || (isOwn(thrower) && types.Contains(witness.Method)))).Fault
+                : null;
         }
 
         FaultMark?[] faults = [.. origin.Clients.Where(one => LibraryOf(one.Client) == library).Select(static one => one.Fault)];

@@ -29,6 +29,9 @@ internal sealed class PeerCauses(Machine machine)
     /// <summary>The latest error, until shortly after the machine has answered again.</summary>
     public FaultMark? Outage => Now - _recoveredAt > FaultMark.ReactionTime ? null : Error?.Since(Now - FaultMark.Lifetime);
 
+    /// <summary>Whether the machine has answered since the latest error.</summary>
+    public bool HasRecovered => _recoveredAt is not null;
+
     private TimeSpan Now => machine.World.Now;
 
     public FaultMark OnError(FaultMark fault)

@@ -25,6 +25,22 @@ if (app.Configuration["Guesses"] is { } asked)
     _ = call.Exception is null ? 0 : throw new InvalidOperationException("the table already exists");
 }
 
+if (app.Configuration["Relays"] is { } source)
+{
+    app.MapGet("/relay", async () =>
+    {
+        using var http = new HttpClient();
+        try
+        {
+            await http.GetStringAsync(new Uri(source));
+        }
+        catch (HttpRequestException)
+        {
+            app.Lifetime.StopApplication();
+        }
+    });
+}
+
 if (app.Configuration.GetValue<TimeSpan?>("Drains") is { } drain)
 {
     app.Lifetime.ApplicationStopped.Register(() => Thread.Sleep(drain));

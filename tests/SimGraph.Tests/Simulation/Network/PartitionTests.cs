@@ -88,6 +88,26 @@ public sealed class PartitionTests
         await Assert.ThrowsAsync<NetworkException>(() => run.ReadAsync(run.Far, new byte[8], 10));
     });
 
+    [Theory]
+    [InlineData(5)]
+    [InlineData(61)]
+    public void A_writer_whose_bytes_are_lost_during_a_partition_learns_of_it(int seconds) => NetworkRun.Run(Patient, async run =>
+    {
+        run.Network.Partition(run.Client, run.Server);
+        await run.Far.WriteAsync(new byte[1], CancellationToken.None);
+        await run.Near.WriteAsync(new byte[1], CancellationToken.None);
+        await run.PassAsync(1);
+        run.Network.LoseInFlight(run.Client);
+        await run.PassAsync(seconds);
+        run.Network.Heal(run.Client, run.Server);
+        await Assert.ThrowsAsync<NetworkException>(async () =>
+        {
+            await run.Near.WriteAsync(new byte[1], CancellationToken.None);
+            await run.ReadAsync(run.Near, new byte[8], 10);
+            await run.ReadAsync(run.Near, new byte[8], 10);
+        });
+    });
+
     [Fact]
     public void An_idle_connection_survives_a_partition_of_any_length() => NetworkRun.Run(Patient, async run =>
     {

@@ -19,7 +19,7 @@ internal static class Misuse
         or ArrayTypeMismatchException or NotImplementedException or NotSupportedException or UnreachableException or MemberAccessException
         or TypeLoadException or SynchronizationLockException or LockRecursionException or SemaphoreFullException
         || (exception.GetType() == typeof(InvalidOperationException)
-            && ThrowerOf(exception)?.Assembly.GetName().Name is "System.Linq" or "System.Collections" or "System.Private.CoreLib");
+            && ThrowerOf(exception) is { } thrower && HasNoConnection(thrower));
 
     /// <summary>Returns the class that has first thrown an exception; null if its creator has only put it into a task.</summary>
     public static Type? ThrowerOf(Exception exception) =>
@@ -37,4 +37,8 @@ internal static class Misuse
         bool IsQuotedFailure(Exception earlier) => !Is(earlier.GetBaseException())
             && earlier.Message is [_, ..] message && cause.Message.Contains(message, StringComparison.Ordinal);
     }
+
+    // A fault can put a socket or a pipe into a state that rejects calls, but not a collection, or a request that was already sent.
+    private static bool HasNoConnection(Type type) => type.FullName == "System.Net.Http.HttpClient"
+        || type.Assembly.GetName().Name is "System.Linq" or "System.Collections" or "System.Private.CoreLib";
 }

@@ -150,7 +150,7 @@ internal sealed partial class GrowthWatch
             ? Repetition.OncePerProcess : Repetition.Ends,
         { Begins: [true, false, false, false, true, true] } => Repetition.OncePerProcess,
         { Recurs: true } when work.Begins[Judged] => Repetition.Recurs,
-        _ => work.Begins[Judged] && work.Begins[..Judged].Contains(true) ? Repetition.Ends : Repetition.Seldom,
+        _ => work.Begins[Judged] && work.Begins.AsSpan(0, Judged).Contains(true) ? Repetition.Ends : Repetition.Seldom,
     };
 
     private Work WorkOf(string name) => _works.GetValueOrDefault(name) ?? (_works[name] = new Work());

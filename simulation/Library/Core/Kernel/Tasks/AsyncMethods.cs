@@ -26,8 +26,8 @@ internal sealed class AsyncMethods(Incarnation process)
     }
 
     /// <summary>Forgets the tasks that have ended, unless their exceptions may still be lost.</summary>
-    public void Prune() =>
-        _tasks.RemoveAll(one => one.Task.IsCompleted && TaskInternals.UnobservedExceptionOf(one.Task) is null && Forget(one.Task));
+    public void Prune() => _tasks.RemoveAll(one => one.Task.IsCompleted
+        && (TaskInternals.UnobservedExceptionOf(one.Task) ?? FailedTasks.UnnoticedTimeoutOf(one.Task)) is null && Forget(one.Task));
 
     public IEnumerable<Task> Tasks() => Current().Select(static entry => entry.Task);
 

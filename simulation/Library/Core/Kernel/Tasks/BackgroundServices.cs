@@ -47,7 +47,7 @@ internal sealed class BackgroundServices(Incarnation process)
     /// <summary>Returns the service that a method is the loop of, if that has returned although nothing has told it to stop.</summary>
     public Started? FindEnded(MethodBase method) => IsHostStopping || process.StopRequest.IsCancellationRequested ? null
         : _started.Find(service => service.Execution() is { IsCompletedSuccessfully: true } && !service.IsStopped
-            && service.Runs(method) && UsedMembers.HasLoop(method));
+            && service.Runs(method) && UsedMembers.HasOpenLoop(method));
 
     /// <summary>Fails the run if a service has failed.</summary>
     public void Check()

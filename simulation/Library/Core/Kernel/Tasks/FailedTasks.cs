@@ -14,18 +14,47 @@ internal static class FailedTasks
         || (CallSites.MethodsOf(exception).LastOrDefault(static one => one.Module != typeof(Task).Module) is { } last
             && CodeOwners.IsOfUser(last));
 
+    /// <summary>Returns the timeout that has cancelled the task of an async method, unless other code has awaited that task.</summary>
+    public static Exception? UnnoticedTimeoutOf(Task task)
+    {
+        if (TaskInternals.CancellationOf(task) is not { InnerException: TimeoutException } timeout)
+        {
+            return null;
+        }
+
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        return task.GetType().GenericTypeArguments is [_, var method] && CallSites.MethodsOf(timeout).Last().DeclaringType == method
+            ? timeout : null;
+    }
+
+    /// <summary>Judges the tasks that a timeout has cancelled, and the failed ones that the runtime has never announced.</summary>
+    /// <param name="process">A process that still runs at the end of the run.</param>
+    /// <param name="searchesVariables">Whether to look for the latter, such as the task of <c>Parallel.ForEachAsync</c>.</param>
+    public static void JudgeUnsuspected(Incarnation process, bool searchesVariables)
+    {
+        Task[] known = [.. process.AsyncMethods.Tasks()];
+        IEnumerable<Task> held = searchesVariables ? HeldTasks.In(process.AsyncMethods.Waiting().Select(static one => one.Task)) : [];
+        IEnumerable<Exception?> failures = held.Where(task => task.IsFaulted && !known.Contains(task))
+            .Select(TaskInternals.UnobservedExceptionOf).Concat(known.Select(UnnoticedTimeoutOf));
+        Array.ForEach([.. failures.OfType<Exception>()], failure => JudgeKept(process, failure));
+    }
+
     /// <summary>Reports a task that a running process still keeps at the end of the run, or lets a pass name it.</summary>
     public static void JudgeKept(Incarnation process, Exception exception)
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        MethodBase[] own = [.. CallSites.MethodsOf(exception).Where(CodeOwners.IsOfUser)];
-        if (own is not [.., var outermost] || process.StopRequest.IsCancellationRequested || !IsOfUser(process, exception))
+        MethodBase[] methods = [.. CallSites.MethodsOf(exception)];
+        int last = Array.FindLastIndex(methods, CodeOwners.IsOfUser);
+        if (last < 0 || process.StopRequest.IsCancellationRequested || !IsOfUser(process, exception))
         {
             return;
         }
 
-        string name = WaitingMethod.NameOf(outermost);
-        if (Array.Exists(own, method => (method == outermost || method.Name == "MoveNext") && UsedMembers.HasLoop(method)))
+        // The loop may also be that of a caller, such as Parallel.ForEachAsync. A supervisor may have started the worker again.
+        string name = WaitingMethod.NameOf(methods[last]);
+        IEnumerable<MethodBase> work = methods.Where((method, at) =>
+            at >= last ? method.Module != typeof(Task).Module : method.Name == "MoveNext" && CodeOwners.IsOfUser(method));
+        if (work.Any(UsedMembers.HasOpenLoop) && !process.AsyncMethods.Waiting().Any(running => running.Method == methods[last]))
         {
             process.World.ReportCaught(process, $"the worker {name}, whose failure nothing has noticed,", exception);
         }

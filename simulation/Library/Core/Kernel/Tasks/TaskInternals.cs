@@ -75,6 +75,11 @@ internal static class TaskInternals
             : null;
     }
 
+    /// <summary>Returns the exception that has cancelled a task; null if there is none.</summary>
+    public static Exception? CancellationOf(Task task) => !task.IsCanceled ? null
+        : (Read(Read(PropertiesField.GetValue(task), "m_exceptionsHolder"), "m_cancellationException") as ExceptionDispatchInfo)
+            ?.SourceException;
+
     /// <summary>Returns the task whose code a continuation or a work item of the thread pool executes; null if that is unknown.</summary>
     public static Task? TaskResumedBy(object? continuation)
     {

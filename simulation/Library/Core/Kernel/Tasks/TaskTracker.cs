@@ -27,6 +27,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     private int _newestId;
     private (SimulatedTask? Task, Incarnation? Process) _creator;
     private (Exception? Exception, long Turn) _thrown;
+    private bool _hasThrown;
 
     public UnobservedExceptions Unobserved { get; } = new(world);
 
@@ -113,7 +114,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         if (exception is not OperationCanceledException)
         {
             Unobserved.Acquit(exception);
-            _thrown = (exception, Turn);
+            (_thrown, _hasThrown) = ((exception, Turn), true);
         }
 
         if (world.RunningProcess is { IsAlive: true } process)
@@ -178,6 +179,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         {
             process.Services.Check();
             pending.AddRange(process.AsyncMethods.Unobserved().Select(static failure => failure.Exception));
+            FailedTasks.JudgeUnsuspected(process, searchesVariables: _hasThrown);
             process.AsyncMethods.HandOver(Unobserved);
         }
 
