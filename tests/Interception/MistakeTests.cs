@@ -121,6 +121,10 @@ public sealed class MistakeTests
             await command.ExecuteNonQueryAsync();
         }) is not null);
 
+    [Fact]
+    public void A_call_that_waits_for_the_disk_during_the_stop_is_no_job_of_the_component() => VerdictOnly.Run(
+        plans: 40, static () => StopTest.Run(static _ => new Notes(), new() { Call = static (notes, _) => notes.AddAsync() }));
+
     private static string? FailureOf(int plans, Func<MemoryStream, Task> call) => Record.Exception(() => VerdictOnly.Run(
         plans,
         () => StopTest.Run(static _ => new MemoryStream(), new()
@@ -248,4 +252,17 @@ public sealed class MistakeTests
 
     private static Task LogInContinuationAsync() =>
         MissKeyAsync().ContinueWith(static task => GC.KeepAlive(task.Exception), TaskScheduler.Default);
+
+    private sealed class Notes : IAsyncDisposable
+    {
+        private readonly string _settings = "Data Source=notes.db;Pooling=False";
+
+        public async Task AddAsync()
+        {
+            using var connection = new SqliteConnection(_settings);
+            await connection.OpenAsync();
+        }
+
+        public ValueTask DisposeAsync() => default;
+    }
 }

@@ -6,6 +6,9 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>One live resource in a <see cref="Ledger"/>.</summary>
 internal sealed partial class LedgerEntry
 {
+    /// <summary>The name of a blocked thread of the pool.</summary>
+    public const string OfPool = "of the pool";
+
     internal LedgerEntry? Previous { get; set; }
 
     internal LedgerEntry? Next { get; set; }

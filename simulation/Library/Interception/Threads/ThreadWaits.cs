@@ -56,7 +56,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
 
         // The other threads are work of a task, which has an entry only while it is blocked.
         LedgerEntry? entry = self.Kind == RunThreadKind.Started ? null
-            : Enter(self, self.IsMain ? "main" : self.IsOfPool ? "of the pool" : "of a long-running task");
+            : Enter(self, self.IsMain ? "main" : self.IsOfPool ? LedgerEntry.OfPool : "of a long-running task");
         using SimulatedTimer? timer = timeout < TimeSpan.Zero ? null
             : new(process, _ => Expire(), state: null) { IsHousekeeping = static () => true };
         timer?.Change(timeout, Timeout.InfiniteTimeSpan);
