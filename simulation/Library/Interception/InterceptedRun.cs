@@ -20,6 +20,7 @@ using SimGraph.Simulation.Interception.Hosts;
 using SimGraph.Simulation.Interception.Native;
 using SimGraph.Simulation.Interception.Processes;
 using SimGraph.Simulation.Interception.Programs;
+using SimGraph.Simulation.Interception.Races;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
@@ -51,7 +52,7 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
         Caught = new CaughtExceptions(this);
         Baton = new Baton(this);
         Waits = new ThreadWaits(this);
-        (Preemptions, Stalls) = (new Preemptions(this), new Stalls(this));
+        (Preemptions, Stalls, LockOrder) = (new Preemptions(this), new Stalls(this), new LockOrderCheck(this));
         Pool = new PoolSteps(world, world.Tasks!);
         Continuations = new InlineContinuations(world, world.Tasks!);
     }
@@ -73,6 +74,13 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
     public Preemptions Preemptions { get; }
 
     public Stalls Stalls { get; }
+
+    public LockOrderCheck LockOrder { get; }
+
+    /// <summary>Null unless the run preempts threads at plain accesses, or looks for data races.</summary>
+    public RunAccesses? Accesses { get; private set; }
+
+    public ReachedCode Reached { get; } = new();
 
     public LockEntries Entries { get; } = new();
 
@@ -133,7 +141,9 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
     {
         _harness = World.Harness.Process;
         Preemptions.Begin();
+        Accesses = RunAccesses.Of(this);
         PatchedRuntime.CountRuns(1);
+        PatchedRuntime.CountWatchers(Accesses is null ? 0 : 1);
         CultureDetours.ForgetCultureOfTest();
         int exitCode = Environment.ExitCode;
         try
@@ -148,6 +158,7 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
             IEnumerable<object?> owned = _parts.Values.Concat(_handles.Select(static one => one?.Value));
             owned.OfType<IDisposable>().ToList().ForEach(static one => one.Dispose());
             PatchedRuntime.CountRuns(-1);
+            PatchedRuntime.CountWatchers(Accesses is null ? 0 : -1);
         }
     }
 
@@ -177,7 +188,12 @@ internal sealed class InterceptedRun : IInterception, ILibraryRun
 
     public Task RecoverAsync() => Part<LastingErrors>().WaitAsync(this);
 
-    public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result);
+    public RunResult Explain(RunResult result) => Part<ScenarioReads>().Explain(_kernel?.Refusals.Explain(result) ?? result) with
+    {
+        Races = [.. Accesses?.Races?.Found ?? []],
+        OpposedRequests = [.. LockOrder.Opposed],
+        Reached = Reached.All,
+    };
 
     /// <summary>Returns the part of the run that has this type. If it is disposable, it is disposed when the run is over.</summary>
     public T Part<T>()

@@ -32,10 +32,11 @@ internal static class AssemblyImages
 
     /// <summary>Returns the new image and its symbols, or nothing if the assembly needs no change. A run calls this by name.</summary>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
-    public static byte[][] RewriteLoaded(string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfProgram)
+    public static byte[][] RewriteLoaded(
+        string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfProgram, bool isOwn)
     {
         byte[][] parts = [];
-        Rewrite(folders, locate, image, symbols, isOfTests: false, isOfProgram, module =>
+        Rewrite(folders, locate, image, symbols, isOwn ? Origin.UnderTest : Origin.Program, isOfProgram, module =>
         {
             using MemoryStream newImage = new(), newSymbols = new();
             module.Write(newImage, !module.HasSymbols ? new()
@@ -49,12 +50,12 @@ internal static class AssemblyImages
     /// <param name="locate">Returns the file of one that is not there, or null.</param>
     /// <param name="image">The assembly.</param>
     /// <param name="symbols">Its file of symbols, or nothing.</param>
-    /// <param name="isOfTests">Whether it is the test assembly.</param>
+    /// <param name="origin">Whether it is the test assembly, the user's, or any other.</param>
     /// <param name="isOfProgram">Whether a built program has it.</param>
     /// <param name="write">Receives the result, unless the assembly needs no change.</param>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
     public static void Rewrite(
-        string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfTests, bool isOfProgram,
+        string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, Origin origin, bool isOfProgram,
         Action<ModuleDefinition> write)
     {
         using BaseAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. TrustedFolders]);
@@ -65,7 +66,7 @@ internal static class AssemblyImages
         try
         {
             module = ModuleDefinition.ReadModule(stream, new ReaderParameters { AssemblyResolver = resolver });
-            if (Change(module, symbols, isOfTests, isOfProgram))
+            if (Change(module, symbols, origin, isOfProgram))
             {
                 write(module);
             }
@@ -78,15 +79,15 @@ internal static class AssemblyImages
         {
             // .NET ignores damaged symbols.
             symbols = symbols is [] ? throw new NotSupportedException(failure.Message, failure) : [];
-            Rewrite(folders, locate, image, symbols, isOfTests, isOfProgram, write);
+            Rewrite(folders, locate, image, symbols, origin, isOfProgram, write);
         }
     }
 
     // The build must also keep an assembly that has been rewritten for another test project.
-    private static bool Change(ModuleDefinition module, byte[] symbols, bool isOfTests, bool isOfProgram)
+    private static bool Change(ModuleDefinition module, byte[] symbols, Origin origin, bool isOfProgram)
     {
-        Origin origin = isOfTests ? Origin.Tests : OriginOf(module);
-        if (!isOfTests && (IsOutside(FileOf(module), isOfProgram) || module.Assembly.Name.Culture is [_, ..]
+        origin = origin == Origin.Tests ? origin : OriginOf(module, isOwn: origin == Origin.UnderTest);
+        if (origin != Origin.Tests && (IsOutside(FileOf(module), isOfProgram) || module.Assembly.Name.Culture is [_, ..]
             || !(module.HasModuleReferences || AssemblyRewriter.HasStatePerProcess(module, origin))))
         {
             return false;
@@ -109,8 +110,15 @@ internal static class AssemblyImages
     private static string FileOf(ModuleDefinition module) => $"{module.Assembly.Name.Name}.dll";
 
     // A package may be a newer version of an assembly of the framework.
-    private static Origin OriginOf(ModuleDefinition module) => !module.Assembly.CustomAttributes.Any(IsProductOfDotNet) ? Origin.Program
-        : Array.Exists(Frameworks, folder => File.Exists(Path.Join(folder, FileOf(module)))) ? Origin.Framework : Origin.PackageOfDotNet;
+    private static Origin OriginOf(ModuleDefinition module, bool isOwn)
+    {
+        string name = module.Assembly.Name.Name;
+        bool isOfDotNet = module.Assembly.CustomAttributes.Any(IsProductOfDotNet);
+        return isOfDotNet && Array.Exists(Frameworks, folder => File.Exists(Path.Join(folder, FileOf(module)))) ? Origin.Framework
+            : (isOwn || PatchedFiles.NamesIn(PatchedFiles.UnderTestOption).Contains(name))
+                && !PatchedFiles.NamesIn(PatchedFiles.SharedOption).Contains(name) && name != "SimGraph.Checks" ? Origin.UnderTest
+            : isOfDotNet ? Origin.PackageOfDotNet : Origin.Program;
+    }
 
     private static bool IsProductOfDotNet(CustomAttribute attribute) => attribute is
     { AttributeType.Name: "AssemblyProductAttribute", ConstructorArguments: [{ Value: "Microsoft® .NET" or "Microsoft ASP.NET Core" }] };

@@ -1,6 +1,7 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using Mono.Cecil.Cil;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.InterceptionPatcher.Rewriting;
 using static Mono.Cecil.Cil.Instruction;
@@ -25,8 +26,9 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
         string[] guarded = !servesRuns ? []
             : [.. installed.Assemblies.Where(file =>
             AssemblyRewriter.WithState.Contains(file[..^4]) || NeedsGuards(installed, Path.Join(source, file)))];
+        string[] ordering = servesRuns ? [.. installed.Assemblies.Where(Synchronizes)] : [];
         Dictionary<string, ModuleDefinition> modules =
-            stubs.SelectMany(static one => one.Files).Union(guarded).ToDictionary(static file => file, installed.Read);
+            stubs.SelectMany(static one => one.Files).Union(guarded).Union(ordering).ToDictionary(static file => file, installed.Read);
         ModuleDefinition core = modules[Detour.CoreFile];
         var hooks = HookBridge.InCore(core);
         FixHashSeeds(core);
@@ -42,6 +44,7 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
                 WriteGuards.Insert(hooks);
                 new NativeGuards(hooks).Insert();
                 HideContext(core, hooks);
+                new OrderPoints(core, new BridgedMemoryHook(hooks)) { HasAccessPoints = false }.PatchCore();
             }
             else
             {
@@ -49,9 +52,14 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
             }
         }
 
+        Array.ForEach(ordering, file => OrderPoints.PatchFramework(modules[file], new BridgedMemoryHook(HookBridge.In(modules[file]))));
         modules.ToList().ForEach(one => copy.Replace(one.Value, one.Key));
         return [.. modules.Keys];
     }
+
+    // These pass data between the threads of a program without monitors, which a run sees everywhere.
+    private static bool Synchronizes(string file) => file[..^4] is "System.Threading" or "System.Threading.Channels" or "System.Linq.Parallel"
+        or "System.Threading.Tasks.Parallel" or "System.Threading.Tasks.Dataflow" or "System.Collections.Concurrent" or "System.IO.Pipelines";
 
     private static bool NeedsGuards(FrameworkFolder folder, string path)
     {

@@ -6,6 +6,12 @@ internal static class PreemptionSites
     /// <summary>Whether a run has preemptions, and at which points. A recording without this choice has none.</summary>
     public const string OfRun = "thread.preemptions";
 
+    /// <summary>Whether such a run also preempts at plain accesses, and has long stalls.</summary>
+    public const string Kinds = "thread.preemptions.kinds";
+
+    /// <summary>Only the largest answer forces a deadlock, at the request for a lock that the second site numbers.</summary>
+    public const string Deadlock = "thread.preemptions.deadlock", Request = "thread.preemptions.request";
+
     /// <summary>The <see cref="ChoiceSite.Group"/> of the single preemptions. Each has a site, so that shrinking can keep it.</summary>
     public const string Group = "thread.preempt";
 

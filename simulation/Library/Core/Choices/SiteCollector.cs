@@ -13,7 +13,7 @@ internal sealed class SiteCollector(IChoiceSource inner) : IChoiceSource
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
         // Shrinking has other passes for preemptions.
-        if (bound > 1 && site.Group is null && site.Name != PreemptionSites.OfRun)
+        if (bound > 1 && site.Group is null && !site.Name.StartsWith(PreemptionSites.OfRun, StringComparison.Ordinal))
         {
             _sites.Add(site.Name);
         }

@@ -19,6 +19,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
     private readonly Dictionary<(ViolationClass Class, string Signature, string? Leak, string? Strategy), ViolationGroup> _groups = [];
     private readonly FindingTally _findings = new();
     private readonly RaceTally<RunCase> _races = new();
+    private readonly CodeCoverage _coverage = new();
     private readonly List<ulong> _unfinished = [];
     private ulong _hash;
     private long _runs;
@@ -66,6 +67,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         Findings = _findings.WorstFirst,
         Samples = _samples,
         Races = _races.Groups,
+        Coverage = _coverage,
         Interrupted = interrupted,
         Hash = _hash,
     };
@@ -97,6 +99,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         {
             CountResult(result);
             _races.Count(run.Case, result.Races);
+            _coverage.Count(result);
             if (_samples.Count < SamplesMax && !run.IsSweep && RunSample.Of(run.Case, result) is { } sample)
             {
                 _samples.Add(sample);

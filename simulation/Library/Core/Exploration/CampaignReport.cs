@@ -97,6 +97,9 @@ public sealed record CampaignReport
     /// <summary>The data races of hosted programs. They do not change the <see cref="ExitCode"/>.</summary>
     internal IReadOnlyList<(RaceWarning Race, RunCase First, int Runs)> Races { get; init; } = [];
 
+    /// <summary>Which code under test the runs have reached.</summary>
+    internal CodeCoverage? Coverage { get; init; }
+
     /// <summary>One report for each strategy, in the order of their turns; empty in a campaign of plain seeds.</summary>
     internal IReadOnlyList<StrategyReport> Strategies { get; init; } = [];
 

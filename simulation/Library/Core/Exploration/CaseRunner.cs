@@ -22,7 +22,8 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
             (ScenarioOutcome outcome, tried) =
                 tried.RunFirst(scenario, request with { Windows = windows }, mayRepeat: isRunTwice || options.ArtifactFolder is not null);
             var digest = new RunDigest(tried) { Windows = windows, Outcome = outcome, Violation = outcome.Result.Violation };
-            return isRunTwice && digest is { Violation: null, Unfinished: false } ? RunAgain(digest, outcome.Result, request) : digest;
+            digest = isRunTwice && digest is { Violation: null, Unfinished: false } ? RunAgain(digest, outcome.Result, request) : digest;
+            return digest is { Violation: null, Unfinished: false, Case.IsPlain: true } ? ForceDeadlock(digest, request) : digest;
         }
 #pragma warning disable CA1031 // A scenario that throws is a finding; the campaign reports it with its seed.
         catch (Exception exception)
@@ -35,6 +36,22 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
     public static Violation Thrown(Exception exception) => LocalSecrets.OfProcess.Hide(ScenarioFailure.Of(exception, 0, TimeSpan.Zero))!;
 
     private bool IsRunTwice(ulong key) => StableHash.Mix(key ^ TwiceSalt) % 100 < (ulong)options.RunTwicePercent;
+
+    // Opposite orders of locks only suggest a deadlock. The run that tries it holds a thread for long, so no other failure of it counts.
+    private RunDigest ForceDeadlock(RunDigest passed, ScenarioRequest request)
+    {
+        if (passed.Result!.OpposedRequests is not [_, ..] requests)
+        {
+            return passed;
+        }
+
+        ulong seed = passed.Case.Seed;
+        int chosen = requests[(int)((seed - 1) % (ulong)requests.Count)];
+        var forced = new RunCase(seed) { Label = "deadlock", Choices = () => new DeadlockChoices(seed, chosen) };
+        ScenarioOutcome outcome = forced.Run(scenario, request);
+        var tried = new RunDigest(forced) { Outcome = outcome, Violation = outcome.Result.Violation };
+        return tried.Violation is { Name: "liveness.deadlock" } ? tried : passed with { FurtherWork = tried.Work };
+    }
 
     private RunDigest RunAgain(RunDigest digest, RunResult first, ScenarioRequest request)
     {

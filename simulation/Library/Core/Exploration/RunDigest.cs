@@ -27,8 +27,11 @@ internal sealed record RunDigest(RunCase Case)
 
     public bool Unfinished { get => field || Result is { Stopped: true }; init; }
 
+    /// <summary>The work of the run that has tried in vain to force a deadlock.</summary>
+    public long FurtherWork { get; init; }
+
     /// <summary>A measure of its cost that is the same on every computer: mostly its steps and events.</summary>
-    public long Work => WorkOfStart + (Result is { } result ? result.Steps + result.EventsFired + result.ExtraWork : 0);
+    public long Work => WorkOfStart + FurtherWork + (Result is { } result ? result.Steps + result.EventsFired + result.ExtraWork : 0);
 
     public bool IsSweep => Case.Swept is not null;
 }

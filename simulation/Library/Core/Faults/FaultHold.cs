@@ -21,7 +21,8 @@ internal sealed class FaultHold(World world)
     /// <summary>How long the current hold has lasted; zero if there is none.</summary>
     public TimeSpan Duration => IsActive ? world.Now - _since : TimeSpan.Zero;
 
-    public bool Holds(SimulatedTask? task) => IsActive && task?.Incarnation.Machine == world.Harness && _tasks.Takes(task, false);
+    public bool Holds(SimulatedTask? task) =>
+        IsActive && task?.Incarnation.Machine == world.Harness && _tasks.Takes(task, state: null, followsRead: false);
 
     public void Set(bool isActive)
     {

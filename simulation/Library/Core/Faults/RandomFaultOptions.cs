@@ -49,6 +49,10 @@ public sealed record RandomFaultOptions
     /// </summary>
     public Func<long>? Progress { get; init; }
 
+    /// <summary>A stall is the pause of a single thread.</summary>
+    internal TimeSpan LongestStall => !Kinds.Contains(Pause) ? TimeSpan.Zero
+        : LongestOutage < RandomMachineFaults.DurationMax ? LongestOutage.Value : RandomMachineFaults.DurationMax;
+
     internal bool HasDefaultKinds => ReferenceEquals(Kinds, Defaults);
 
     // The others need a call in progress, several steps, a second build or the help of the scenario.

@@ -14,7 +14,7 @@ public static class RandomFaults
 
     /// <summary>
     /// For the given time, the machines repeatedly crash, lose power, stop, pause, are cut off or get their messages late, and restart from
-    /// their disks. Some runs have resets, lost responses, failures of DNS or wrong clocks.
+    /// their disks. Some runs have resets, lost responses, failures of DNS, wrong clocks, or single threads that stall.
     /// The disk of a machine that has written files also fills up, stalls or fails, and a program that then ends is restarted.
     /// Faults strike at random moments, and at events such as a flush. Most last up to 3 seconds, and some up to half of the time. Then
     /// everything heals, and all the machines are running. The call returns when their errors have ceased, and fails the run if those go
@@ -49,6 +49,7 @@ public static class RandomFaults
         RandomFaultPlan plan = source.Take(world, duration, machines.Count, options);
         var player = new RandomFaultPlayer(world, harness.Clock, machines, options.LongestOutage);
         machines.ToList().ForEach(static machine => machine.Supervision |= Supervision.AtStart);
+        machines.ToList().ForEach(machine => machine.LongestStall = options.LongestStall);
         TimeSpan stopLimit = machines.Select(static machine => machine.Options.StopLimit).Append(TaskScope.DefaultStopLimit).Max();
         await using (var faults = new TaskScope(harness.Tasks, "faults"))
         {
@@ -65,6 +66,7 @@ public static class RandomFaults
             await faults.StopAsync(stopLimit);
         }
 
+        machines.ToList().ForEach(static machine => machine.LongestStall = TimeSpan.Zero);
         player.HealAll();
         await (world.Interceptor?.RecoverAsync() ?? Task.CompletedTask);
         if (options.Kinds.All(FaultKinds.IsOfDisk))

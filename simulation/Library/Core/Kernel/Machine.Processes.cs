@@ -5,6 +5,9 @@ namespace SimGraph.Simulation.Kernel;
 /// <content>How the process of a machine begins and ends.</content>
 public sealed partial class Machine
 {
+    /// <summary>How long a preempted thread may stall. It is zero unless the machine is getting random faults.</summary>
+    internal TimeSpan LongestStall { get; set; }
+
     /// <summary>Ends a hosted program, or one that calls for its exit. The kernel closes any handles left open, as after a crash.</summary>
     internal void ExitHosted(Exception? failure) =>
         EndProcess(new ProcessExit(failure is null ? ProcessExitKind.Returned : ProcessExitKind.Failed, failure), TraceKind.Exit);

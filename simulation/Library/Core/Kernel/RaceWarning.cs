@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Two conflicting accesses of a hosted program that no synchronization orders. It does not fail its run.</summary>
+/// <summary>Two conflicting accesses that no synchronization orders. It does not fail its run.</summary>
 /// <param name="Subject">The field or the object. It has no line numbers, so it identifies the warning in a baseline.</param>
 /// <param name="First">The earlier access.</param>
 /// <param name="Second">The later access.</param>
@@ -25,6 +25,9 @@ internal sealed record RaceWarning(string Subject, RaceSide First, RaceSide Seco
 
     /// <summary>False if the earlier access has only its innermost frame.</summary>
     public bool HasBothStacks { get; init; }
+
+    /// <summary>Names it in one line.</summary>
+    public string Describe() => $"{Subject}: one thread {First.Place}, and another {Second.Place}";
 
     public IEnumerable<string> Lines() => [$"No synchronization orders these accesses to {Subject}:", .. First.Lines(), .. Second.Lines()];
 }

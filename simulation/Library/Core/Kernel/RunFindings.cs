@@ -9,6 +9,7 @@ namespace SimGraph.Simulation.Kernel;
 internal sealed class RunFindings(Action<string, long> count)
 {
     private const string AcceptedPrefix = "accepted: ", HarmlessPrefix = "no leak: ", UnawaitedPrefix = "failed and kept: ";
+    private const string OpposedPrefix = "opposite locks: ";
 
     private readonly List<string> _accepted = [];
 
@@ -51,7 +52,8 @@ internal sealed class RunFindings(Action<string, long> count)
         return Sentence("Accepted", AcceptedPrefix, static count => count > 0)
             + Sentence("Accepted, but never found", AcceptedPrefix, static count => count == 0)
             + Sentence("Alive after a stop, but no leak", HarmlessPrefix, static _ => true)
-            + Sentence("Failed, and not awaited by the end of the run", UnawaitedPrefix, static _ => true);
+            + Sentence("Failed, and not awaited by the end of the run", UnawaitedPrefix, static _ => true)
+            + Sentence("Locks in opposite orders, which no run could turn into a deadlock", OpposedPrefix, static _ => true);
     }
 
     public static bool IsOfHarmless(string counter) => counter.StartsWith(HarmlessPrefix, StringComparison.Ordinal);
@@ -91,6 +93,8 @@ internal sealed class RunFindings(Action<string, long> count)
     /// <summary>A name without lines survives edits, and accepts all assertions of its method.</summary>
     public bool Accepts(Violation violation) =>
         AcceptsAny && CanBeAccepted(violation) && (Accepts(NameOf(violation)) || Accepts(NameOf(violation with { Place = null })));
+
+    public void CountOpposedLocks(string places) => count(OpposedPrefix + places, 1);
 
     public void CountUnawaited(string task) => count(UnawaitedPrefix + task, 1);
 

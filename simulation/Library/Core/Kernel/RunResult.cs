@@ -63,6 +63,12 @@ public sealed record RunResult
     /// <summary>The accesses before which hosted services have switched threads.</summary>
     internal IReadOnlyList<string> SwitchPlaces { get; init; } = [];
 
-    /// <summary>The data races of hosted programs, one for each pair of places.</summary>
+    /// <summary>The data races, one for each pair of places.</summary>
     internal IReadOnlyList<RaceWarning> Races { get; init; } = [];
+
+    /// <summary>The numbers of the requests for locks that have an opposite order. A further run can hold a thread at one.</summary>
+    internal IReadOnlyList<int> OpposedRequests { get; init; } = [];
+
+    /// <summary>For the bridge of each assembly under test that has run: which lines of its table the run has reached.</summary>
+    internal IReadOnlyList<(Type Bridge, bool[] IsReached)> Reached { get; init; } = [];
 }

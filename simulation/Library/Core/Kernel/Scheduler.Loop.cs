@@ -140,7 +140,7 @@ internal sealed partial class Scheduler
         CountStep(task);
         Invariants?.NoteStep(in item);
         Current = task;
-        (CurrentCause, Trail) = (item.Cause, item.Trail);
+        (CurrentCause, Trail) = (item.Cause, Order is null ? item.Trail : Order.Begin(item.Trail));
         SynchronizationContext.SetSynchronizationContext(task);
         try
         {
@@ -217,7 +217,7 @@ internal sealed partial class Scheduler
         NowTicks = Math.Max(NowTicks, _events.NextDue);
         ScheduledEvent next = _firing = _events.Take();
         EventsFired++;
-        (CurrentCause, Trail) = (next.Cause, next.Trail);
+        (CurrentCause, Trail) = (next.Cause, Order is null ? next.Trail : Order.Begin(next.Trail));
         SynchronizationContext.SetSynchronizationContext(_world.EventContext);
         try
         {

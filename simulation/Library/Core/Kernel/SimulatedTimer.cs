@@ -18,6 +18,8 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
     private bool _isHeld;
     private bool _isDisposed;
 
+    internal Incarnation Process => _process;
+
     public SimulatedTimer(Incarnation process, TimerCallback callback, object? state)
     {
         _process = process;

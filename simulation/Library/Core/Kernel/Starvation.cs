@@ -34,7 +34,7 @@ internal sealed class Starvation(Incarnation process, StarvedWork work) : Schedu
     public bool TryHold(in ReadyItem item, bool followsRead)
     {
         SimulatedTask task = item.Task;
-        if (task.Stopping.IsCancellationRequested || !work.Takes(task, followsRead))
+        if (task.Stopping.IsCancellationRequested || !work.Takes(task, item.State, followsRead))
         {
             return false;
         }

@@ -14,6 +14,9 @@ internal abstract class StarvedWork
     public static StarvedWork Named(string name) =>
         new Paths($"'{name}'", path => $"/{path}/".Contains($"/{name}/", StringComparison.Ordinal));
 
+    /// <summary>The step that resumes one preempted thread.</summary>
+    public static StarvedWork OfThread(object thread, string place) => new OneThread(thread, place);
+
     /// <summary>Decodes a fault's amount. Paths that differ only in numbers are one kind, so that rare kinds get their share.</summary>
     public static StarvedWork Drawn(Incarnation process, int amount)
     {
@@ -40,13 +43,13 @@ internal abstract class StarvedWork
     }
 
     /// <summary>Whether to hold a continuation. <paramref name="followsRead"/> is true while a completed disk read queues it.</summary>
-    public abstract bool Takes(SimulatedTask task, bool followsRead);
+    public abstract bool Takes(SimulatedTask task, object? state, bool followsRead);
 
     private sealed class Paths(string description, Func<string, bool> matches) : StarvedWork
     {
         private readonly Dictionary<string, bool> _known = new(StringComparer.Ordinal);
 
-        public override bool Takes(SimulatedTask task, bool followsRead) =>
+        public override bool Takes(SimulatedTask task, object? state, bool followsRead) =>
             _known.TryGetValue(task.Path, out bool isMatch) ? isMatch : _known[task.Path] = matches(task.Path);
 
         public override string ToString() => description;
@@ -57,7 +60,7 @@ internal abstract class StarvedWork
         private SimulatedTask? _task = cause;
         private bool _isSpent;
 
-        public override bool Takes(SimulatedTask task, bool followsRead)
+        public override bool Takes(SimulatedTask task, object? state, bool followsRead)
         {
             if (_isSpent || task != (_task ??= task))
             {
@@ -71,11 +74,21 @@ internal abstract class StarvedWork
         public override string ToString() => $"{(holdsOnce ? "one operation in " : null)}task {_task?.Path}";
     }
 
+    private sealed class OneThread(object thread, string place) : StarvedWork
+    {
+        private bool _isSpent;
+
+        public override bool Takes(SimulatedTask task, object? state, bool followsRead) => !_isSpent && (_isSpent = state == thread);
+
+        public override string ToString() => $"a thread {place}";
+    }
+
     private sealed class Reads(bool holdsOnce) : StarvedWork
     {
         private readonly HashSet<SimulatedTask> _taken = [];
 
-        public override bool Takes(SimulatedTask task, bool followsRead) => followsRead && (!holdsOnce || _taken.Add(task));
+        public override bool Takes(SimulatedTask task, object? state, bool followsRead) =>
+            followsRead && (!holdsOnce || _taken.Add(task));
 
         public override string ToString() => holdsOnce ? "the next disk read in each task" : "every disk read";
     }

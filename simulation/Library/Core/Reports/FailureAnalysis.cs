@@ -144,7 +144,20 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     public static FailureReport Present(RunCapture capture, ScenarioOutcome outcome, RunCommands commands, string? path)
     {
         var shown = new FailureReport(capture.ToRun(outcome.Result.Violation, commands, outcome.Result)) { Outcome = outcome };
+        shown = RacesOf(outcome.Result, shown.Run.Events)
+            .Aggregate(shown, static (report, race) => report.With("data race", race.Describe()));
         return capture.IsTooLong ? shown.With("story", "none: the run has too many events") : shown.WithPage(path);
+    }
+
+    // A race that has no preemption at one of its lines has not caused the failure.
+    private static IEnumerable<RaceWarning> RacesOf(RunResult result, IReadOnlyList<Trace.TraceRecord> events)
+    {
+        string[] places = [.. Stories.PreemptionItems.PlacesIn(events)];
+        bool IsPreempted(RaceSide side) => side.Place.Split(" at ")[^1] is var line
+            && Array.Exists(places, place => place.Contains($"{line})", StringComparison.Ordinal)
+                || place.Contains($" {line},", StringComparison.Ordinal));
+        return result.Races.Where(race => IsPreempted(race.First) || IsPreempted(race.Second))
+            .DistinctBy(static race => race.Subject).Take(3);
     }
 
     // A soak session stores the signature in place of the name.

@@ -44,7 +44,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         passed += RunFindings.Describe(report.Counters);
         string[] missed = [.. report.ProbesMissed];
         passed += missed is [] ? string.Empty : $" Never reached: {string.Join(", ", missed)}.";
-        return report.ProcessGap is { } gap ? $"{passed} Not checked: {gap}" : passed;
+        return (report.ProcessGap is { } gap ? $"{passed} Not checked: {gap}" : passed) + PassNotes.Of(report, test);
     }
 
     /// <summary>Runs every schedule of a seed up to a bound on preemptions.</summary>

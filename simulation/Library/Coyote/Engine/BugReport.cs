@@ -47,6 +47,7 @@ internal static partial class BugReport
         {
             string reason = time.HasExceededStall
                 ? $"Work of more than {stepLimit / 2} steps counts as polling. If it is none, raise {nameof(CoyoteTestOptions.StepLimit)}."
+                : time.HasLongStall ? "After so long a stall, only a mistake fails the test."
                 : $"{nameof(CoyoteTestOptions)}.{nameof(CoyoteTestOptions.LongestStall)} limits that.";
             lines.Add(string.Create(
                 CultureInfo.InvariantCulture,

@@ -187,7 +187,7 @@ internal sealed record ScheduleSearch(
         });
         engine.Run();
         TestReport report = engine.TestReport;
-        bool failed = report.NumOfFoundBugs > 0;
+        bool failed = report.NumOfFoundBugs > 0 && Schedule.Latest?.Excuses(report.BugReports.First()) is not true;
         marks ??= SwitchSteering.Current is { } steering ? DecidingSwitches.MarksOf(steering) : [];
         string? bug = failed ? BugReport.Of(LocalSecrets.Hide(report.BugReports.First()), StepLimit, marks) : null;
         return new CoyoteOutcome

@@ -1,5 +1,6 @@
 using Microsoft.Coyote.Rewriting;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Exceptions;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Coyote.Hooks;
@@ -26,6 +27,10 @@ internal sealed class HiddenFailures
             _services.Add(service);
         }
     }
+
+    /// <summary>Whether a report is about an exception with which .NET has rejected a mistake.</summary>
+    internal bool HasMistakeIn(string report) =>
+        _thrown.ToArray().Any(one => Misuse.Is(one) && report.Contains(one.Message.Split('\n')[0].Trim(), StringComparison.Ordinal));
 
     /// <summary>Describes the first one, or returns null.</summary>
     internal string? Describe() => First() is var (origin, exception) ? $"{origin} {FailureText.Of(exception)}" : null;

@@ -84,6 +84,10 @@ internal sealed class Schedule
         return Latest;
     }
 
+    /// <summary>Whether a long stall explains the failure of this schedule, which is then no finding.</summary>
+    internal bool Excuses(string report) => Time.HasLongStall && IsRepeatable && !Locks.HasDeadlock && !Hidden.HasMistakeIn(report)
+        && !report.StartsWith("Data race", StringComparison.Ordinal);
+
     internal void BeginStep(ScheduleThread thread)
     {
         Steps++;

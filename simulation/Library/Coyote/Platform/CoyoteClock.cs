@@ -34,12 +34,12 @@ internal sealed class CoyoteClock : TimeProvider
     /// The time until the earliest timers, and the shortest of their stalls. Null unless all of them may overtake running work. It
     /// contains no scheduling point.
     /// </summary>
-    internal (TimeSpan Left, TimeSpan Stall)? Earliest
+    internal (TimeSpan Left, TimeSpan Stall, ScheduleTimer? Source)? Earliest
     {
         get
         {
             VirtualTimer? first = _timers.MinBy(static timer => (timer.DueTicks, timer.Stall));
-            return first is { Stall: { } stall } ? (TimeSpan.FromTicks(first.DueTicks - _nowTicks), stall) : null;
+            return first is { Stall: { } stall } ? (TimeSpan.FromTicks(first.DueTicks - _nowTicks), stall, first.Source) : null;
         }
     }
 

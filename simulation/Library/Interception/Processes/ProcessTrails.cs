@@ -16,6 +16,7 @@ namespace SimGraph.Simulation.Interception.Processes;
 internal sealed class ProcessTrails : WorkTrails
 {
     private readonly Incarnation _process;
+    private (long Turn, ConnectionCauses? Connection) _request;
 
     public ProcessTrails(Incarnation process, ProgramCauses causes)
         : base(causes)
@@ -27,6 +28,9 @@ internal sealed class ProcessTrails : WorkTrails
     public ProgramCauses Causes { get; }
 
     public ExceptionCauses Exceptions { get; }
+
+    /// <summary>The connection on which the running step has sent a request; null if it has sent none.</summary>
+    public ConnectionCauses? Request => _request.Turn == _process.World.Scheduler.Turn ? _request.Connection : null;
 
     public override Trail Current
     {
@@ -43,6 +47,12 @@ internal sealed class ProcessTrails : WorkTrails
         {
             carried.Owner.OnResume(method);
         }
+    }
+
+    public override void OnRequest(ConnectionCauses connection)
+    {
+        _request = (_process.World.Scheduler.Turn, connection);
+        base.OnRequest(connection);
     }
 
     /// <summary>Returns the fault or the stop that explains an exception, or null.</summary>

@@ -2,6 +2,7 @@
 // until then the targets of its weak references are kept alive.
 
 using System.Runtime.InteropServices;
+using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
@@ -34,6 +35,8 @@ internal sealed class WeakTargets
         process.Incarnation.World.Tasks!.Collect();
         process.Incarnation.AsyncMethods.Prune();
         process.Calls.ForgetEnded();
+        InterceptedRun.Current.Accesses?.ForgetObjects();
+        InterceptedRun.Current.Baton.EnsureSelf().Locks.Requested.RemoveAll(static gate => !HeldLocks.IsHeld(gate));
         using var real = new RealScope();
         List<WeakGCHandle<object?>> handles = targets.ConvertAll(static target => new WeakGCHandle<object?>(target));
         targets.Clear();

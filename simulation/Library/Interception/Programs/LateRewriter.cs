@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
-using RewriteLoaded = System.Func<string[], System.Func<string, string?>, byte[], byte[], bool, byte[][]>;
+using RewriteLoaded = System.Func<string[], System.Func<string, string?>, byte[], byte[], bool, bool, byte[][]>;
 
 namespace SimGraph.Simulation.Interception.Programs;
 
@@ -11,7 +11,10 @@ internal static class LateRewriter
 {
     private const string Patcher = "SimGraph.InterceptionPatcher";
 
-    private static readonly Lazy<RewriteLoaded> Method = new(Load);
+    // The project may have another version of Mono.Cecil.
+    private static readonly Lazy<Assembly> Loaded = new(static () => Array
+        .ConvertAll(Directory.GetFiles(Folder), new AssemblyLoadContext(Patcher).LoadFromAssemblyPath)
+        .Single(static one => one.GetName().Name == Patcher));
 
     public static string Folder => Path.Join(Path.GetDirectoryName(typeof(object).Assembly.Location), PatchedFiles.PatcherFolder);
 
@@ -21,15 +24,14 @@ internal static class LateRewriter
     /// <param name="image">The assembly.</param>
     /// <param name="symbols">Its file of symbols, or nothing.</param>
     /// <param name="isOfProgram">Whether a built program has it, so that even an assembly of SimGraph is not the simulator's.</param>
+    /// <param name="isOwn">Whether it is the user's code.</param>
     /// <exception cref="NotSupportedException">The assembly cannot be rewritten.</exception>
-    public static byte[][] Rewrite(string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfProgram) =>
-        Method.Value(folders, locate, image, symbols, isOfProgram);
+    public static byte[][] Rewrite(
+        string[] folders, Func<string, string?> locate, byte[] image, byte[] symbols, bool isOfProgram, bool isOwn = false) =>
+        Bind<RewriteLoaded>("AssemblyImages", nameof(RewriteLoaded))(folders, locate, image, symbols, isOfProgram, isOwn);
 
-    // The project may have another version of Mono.Cecil.
-    private static RewriteLoaded Load()
-    {
-        Assembly[] all = Array.ConvertAll(Directory.GetFiles(Folder), new AssemblyLoadContext(Patcher).LoadFromAssemblyPath);
-        Type images = all.Single(static one => one.GetName().Name == Patcher).GetType($"{Patcher}.AssemblyImages", throwOnError: true)!;
-        return RuntimeMembers.Method(images, nameof(RewriteLoaded)).CreateDelegate<RewriteLoaded>();
-    }
+    /// <summary>Returns a static method of the patcher.</summary>
+    public static T Bind<T>(string type, string method)
+        where T : Delegate =>
+        RuntimeMembers.Method(Loaded.Value.GetType($"{Patcher}.{type}", throwOnError: true)!, method).CreateDelegate<T>();
 }

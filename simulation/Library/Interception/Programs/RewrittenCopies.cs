@@ -5,6 +5,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Programs;
@@ -16,6 +17,7 @@ internal sealed class RewrittenCopies
     private const string Origin = "origin.txt";
 
     private readonly string _entry;
+    private readonly OwnAssemblies _own = new();
     private readonly ConcurrentDictionary<string, Lazy<string>> _copies = new(StringComparer.Ordinal);
 
     /// <param name="entry">The full path of the entry assembly.</param>
@@ -23,7 +25,8 @@ internal sealed class RewrittenCopies
     {
         IEnumerable<string> stamps = new[] { Path.GetDirectoryName(entry)!, LateRewriter.Folder }
             .SelectMany(static folder => new DirectoryInfo(folder).GetFiles("*.dll"))
-            .Select(static file => $"{file.Name} {file.Length} {file.LastWriteTimeUtc.Ticks}").Order(StringComparer.Ordinal);
+            .Select(static file => $"{file.Name} {file.Length} {file.LastWriteTimeUtc.Ticks} {PatchedFiles.RoleOf(file.Name[..^4])}")
+            .Order(StringComparer.Ordinal);
         string name = $"{Path.GetFileNameWithoutExtension(_entry = entry)}-{StableHash.Of(entry):x16}";
         Folder = Path.Join(Cache, name, $"{StableHash.Of(string.Join('\n', stamps)):x16}");
     }
@@ -54,7 +57,8 @@ internal sealed class RewrittenCopies
 
         // The assembly is written last, because another process takes it for the sign that all is there.
         (byte[] image, byte[] symbols) = (File.ReadAllBytes(file), ReadIfExists(Path.ChangeExtension(file, "pdb")));
-        byte[][] parts = LateRewriter.Rewrite([Path.GetDirectoryName(_entry)!], static _ => null, image, symbols, isOfProgram: true);
+        byte[][] parts = LateRewriter.Rewrite(
+            [Path.GetDirectoryName(_entry)!], static _ => null, image, symbols, isOfProgram: true, _own.Contains(file));
         (image, symbols) = parts is [var newImage, var newSymbols] ? (newImage, newSymbols) : (image, symbols);
         Write(Path.ChangeExtension(copy, "pdb"), symbols);
 

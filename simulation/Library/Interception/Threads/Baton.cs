@@ -63,7 +63,7 @@ internal sealed class Baton(InterceptedRun run)
     public void Park()
     {
         RunThread self = EnsureSelf();
-        if (World.Scheduler.Invariants is { } invariants && self.Locks.IsAnyHeld)
+        if (World.Scheduler.Invariants is { } invariants && self.IsInUpdate)
         {
             invariants.NoteParkedWithLock(self, self.Process);
         }
@@ -123,6 +123,7 @@ internal sealed class Baton(InterceptedRun run)
             {
                 RunUntilEnd(() => ExecutionContext.Run(context ?? _context!, static action => ((Action)action!)(), body));
                 self.HasEnded = true;
+                run.Accesses?.Races?.Signal();
                 self.Locks.Forget();
             }
 
@@ -226,6 +227,7 @@ internal sealed class Baton(InterceptedRun run)
     private void EndOthers()
     {
         _live.ForEach(static thread => thread.Locks.Forget());
+        run.Accesses?.ForgetObjects();
         if (World.IsUnwinding || (_live.Count < 2 && _holder?.Process is null))
         {
             return;

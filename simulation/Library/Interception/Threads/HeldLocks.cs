@@ -13,6 +13,9 @@ internal sealed class HeldLocks
 
     private readonly List<object> _gates = [];
 
+    /// <summary>The locks that rewritten code has requested on this thread. Some may have been released since.</summary>
+    public List<object> Requested { get; } = [];
+
     /// <summary>Must be asked on the thread itself.</summary>
     public bool IsAnyHeld => _gates.Exists(IsHeld);
 
@@ -28,7 +31,11 @@ internal sealed class HeldLocks
     }
 
     /// <summary>Releases the references. One to the lock of a failed task would hide its unobserved exception.</summary>
-    public void Forget() => _gates.Clear();
+    public void Forget()
+    {
+        _gates.Clear();
+        Requested.Clear();
+    }
 
     /// <summary>Whether the calling thread holds a lock.</summary>
     public static bool IsHeld(object gate) =>

@@ -2,6 +2,7 @@
 // from starving the other threads. A lock that a thread outside the run holds is really waited for. Every other lock of .NET ends in these
 // methods.
 
+using SimGraph.Simulation.Interception.Races.Events;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -27,7 +28,11 @@ internal static class LockDetours
     [Detour(MonitorType, "Exit")]
     [Detour(MonitorType, "IsEntered")]
     [Detour(MonitorType, "SynchronizedMethodExit")]
-    private static void UseMonitor(ref object? gate) => gate = ProcessMonitors.Of(gate);
+    private static void UseMonitor(ref object? gate)
+    {
+        gate = ProcessMonitors.Of(gate);
+        Run.Accesses?.Races?.Report(MemoryEvent.Signal, gate);
+    }
 
     // A monitor that has been contended is also a Lock.
     [Detour(LockType, "Enter")]
@@ -42,6 +47,11 @@ internal static class LockDetours
         {
             return;
         }
+
+        run.LockOrder.Request(gate);
+
+        // The code of ASP.NET Core does not report its monitors itself. The Lock objects of the runtime would order unrelated work.
+        run.Accesses?.Races?.Report(MemoryEvent.Await, gate is Lock ? null : gate);
 
         // A loop that takes a lock again and again waits for another thread, which a real computer would run beside it.
         if (run.Entries.IsEndless(gate, run.World.Scheduler.Turn) && !HeldLocks.IsHeld(gate))

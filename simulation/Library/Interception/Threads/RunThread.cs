@@ -66,6 +66,12 @@ internal sealed class RunThread(Thread thread)
 
     public HeldLocks Locks => field ??= new();
 
+    /// <summary>Whether it is preempted at a plain access.</summary>
+    public bool IsAtAccess { get; set; }
+
+    /// <summary>Whether the memory that it changes may be inconsistent. Must be asked on the thread itself.</summary>
+    public bool IsInUpdate => IsAtAccess || Locks.IsAnyHeld;
+
     /// <summary>The turn in which it has last continued after a preemption.</summary>
     public long ResumedIn { get; set; } = -1;
 

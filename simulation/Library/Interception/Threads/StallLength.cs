@@ -14,4 +14,7 @@ internal enum StallLength
 
     /// <summary>Also through all events for which stalls have time left.</summary>
     Events,
+
+    /// <summary>Until the answer to the request that its step has sent has been read.</summary>
+    Answer,
 }

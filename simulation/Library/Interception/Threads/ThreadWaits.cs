@@ -48,7 +48,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
         bool isDone = attempt(), hasExpired = timeout == TimeSpan.Zero;
         if (isDone || hasExpired)
         {
-            return isDone;
+            return End(isDone);
         }
 
         Scheduler.Invariants?.ThrowIfChecking();
@@ -79,7 +79,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
                 run.Process.Trails.OnWaitExpired(since);
             }
 
-            return isDone;
+            return End(isDone);
         }
         finally
         {
@@ -88,6 +88,12 @@ internal sealed class ThreadWaits(InterceptedRun run)
             {
                 process.Ledger.Remove(entry);
             }
+        }
+
+        bool End(bool hasSucceeded)
+        {
+            (hasSucceeded && subject != LockWaiters.Subject ? run.Accesses?.Races : null)?.AwaitSignals();
+            return hasSucceeded;
         }
 
         void Expire()
@@ -117,12 +123,19 @@ internal sealed class ThreadWaits(InterceptedRun run)
     /// <summary>Offers the processor to others. That takes about 1 µs, because the caller may be working rather than waiting.</summary>
     public void Yield()
     {
+        (int pauses, long yields) = Baton.EnsureSelf().BusyWait;
+        if (yields == 0 && run.World.PreemptsThreads && CanPause)
+        {
+            Baton.EnsureSelf().BusyWait = (pauses, 1);
+            run.Stalls.YieldOnce();
+            return;
+        }
+
         if (TryYieldToPreempted())
         {
             return;
         }
 
-        (int pauses, long yields) = Baton.EnsureSelf().BusyWait;
         long microseconds = Math.Min(1 + (yields / YieldsPerMicrosecond), 1 << PauseDoublingsMax);
         long ticks = microseconds * TimeSpan.TicksPerMicrosecond;
         Poll();
@@ -282,7 +295,9 @@ internal sealed class ThreadWaits(InterceptedRun run)
         Scheduler.AfterTurn ??= Poll;
         Poll();
         Scheduler.Current = null;
+        Action? resume = run.Accesses?.Races?.Leave(waits: self.WaitsFor is not null);
         Baton.Park();
+        resume?.Invoke();
         (Scheduler.Current, self.Process) = (current, null);
         if (!takesTrail || run.ProcessOf(process).Trails.Current is { HasFailed: false, Answer: null })
         {

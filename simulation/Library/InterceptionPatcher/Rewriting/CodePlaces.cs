@@ -7,6 +7,7 @@ namespace SimGraph.InterceptionPatcher.Rewriting;
 internal sealed class CodePlaces
 {
     private readonly Dictionary<Instruction, SequencePoint?> _lines = [];
+    private readonly HashSet<Instruction> _starts = [];
     private readonly string _name;
 
     public CodePlaces(MethodDefinition method)
@@ -16,6 +17,7 @@ internal sealed class CodePlaces
         foreach (Instruction instruction in method.Body.Instructions)
         {
             _lines[instruction] = line = starts.TryGetValue(instruction, out SequencePoint? start) && !start.IsHidden ? start : line;
+            _starts.UnionWith(start is { IsHidden: false } ? [instruction] : []);
         }
 
         // The compiler names lambdas and state machines after their method, as in Store/<AddAsync>d__1.MoveNext.
@@ -26,6 +28,18 @@ internal sealed class CodePlaces
         }
 
         _name = $"{type.Name.Split('`')[0]}.{(name.StartsWith('<') ? name.TrimStart('<').Split('>')[0] : name)}";
+    }
+
+    /// <summary>Names a block of code by its first line. The compiler's own instructions before that have none.</summary>
+    public string From(Instruction start)
+    {
+        Instruction first = start;
+        while (!_starts.Contains(first) && first.Next is { } next)
+        {
+            first = next;
+        }
+
+        return Of(first);
     }
 
     public string Of(Instruction instruction) => _lines.GetValueOrDefault(instruction) is { } line

@@ -47,6 +47,12 @@ internal enum Hook
     /// <summary><c>void (long point, string place, string assembly)</c>: other threads may run first.</summary>
     Preempt,
 
+    /// <summary><c>void (object subject, ref byte address, nint index, int kind, string site)</c>: see <c>MemoryEvent</c>.</summary>
+    Access,
+
+    /// <summary><c>void (RuntimeTypeHandle bridge, int line)</c>: a method or a catch block begins. See <c>CoveragePoints</c>.</summary>
+    Reach,
+
     /// <summary>
     /// <c>bool (RuntimeTypeHandle caller, string library, string function, object first)</c>: whether a native call is simulated.
     /// </summary>

@@ -14,12 +14,12 @@ namespace SimGraph.InterceptionPatcher.Rewriting;
 internal sealed class HookBridge
 {
     private const TypeAttributes StaticClass = TypeAttributes.Abstract | TypeAttributes.Sealed | TypeAttributes.BeforeFieldInit;
-    private const string AddressOfRuns = "AddressOfRuns";
+    private const string AddressOf = "AddressOf";
 
     private readonly ModuleDefinition _module;
     private readonly TypeDefinition _class;
     private readonly Dictionary<string, MethodDefinition> _methods = [];
-    private FieldDefinition? _runs;
+    private readonly Dictionary<string, FieldDefinition> _counters = [];
 
     private HookBridge(ModuleDefinition module, TypeDefinition type)
     {
@@ -29,6 +29,8 @@ internal sealed class HookBridge
     }
 
     public ModuleDefinition Module => _module;
+
+    public TypeDefinition Class => _class;
 
     public TypeReference TypeHandle => CoreType("System", "RuntimeTypeHandle", isValueType: true);
 
@@ -44,11 +46,15 @@ internal sealed class HookBridge
         }
 
         // The runtime never moves a number in a static field of the core library.
-        var runs = new FieldDefinition(PatchedFiles.RunsField, FieldAttributes.Public | FieldAttributes.Static, core.TypeSystem.Int32);
-        bridge._class.Fields.Add(runs);
-        MethodDefinition address = AddMethod(bridge._class, AddressOfRuns, core.TypeSystem.IntPtr);
-        address.IsPublic = true;
-        Append(address, Create(OpCodes.Ldsflda, runs), Create(OpCodes.Conv_U));
+        foreach (string counter in (string[])[PatchedFiles.RunsField, PatchedFiles.WatchersField])
+        {
+            var runs = new FieldDefinition(counter, FieldAttributes.Public | FieldAttributes.Static, core.TypeSystem.Int32);
+            bridge._class.Fields.Add(bridge._counters[counter] = runs);
+            MethodDefinition address = AddMethod(bridge._class, AddressOf + counter, core.TypeSystem.IntPtr);
+            address.IsPublic = true;
+            Append(address, Create(OpCodes.Ldsflda, runs), Create(OpCodes.Conv_U));
+        }
+
         return bridge;
     }
 
@@ -76,11 +82,14 @@ internal sealed class HookBridge
         Create(OpCodes.Call, _methods.TryGetValue($"{hook}", out MethodDefinition? known) ? known : Add(hook));
 
     /// <summary>Creates code that jumps to an instruction unless a run is in progress, on any thread.</summary>
-    public Instruction[] UnlessAnyRun(Instruction target)
+    /// <param name="target">The instruction.</param>
+    /// <param name="counter">The field of the core library that counts the runs which matter.</param>
+    public Instruction[] UnlessAnyRun(Instruction target, string counter = PatchedFiles.RunsField)
     {
-        _runs ??= AddRuns();
-        return [Create(OpCodes.Ldsfld, _runs), Create(OpCodes.Brfalse_S, target), Create(OpCodes.Ldsfld, _runs), Create(OpCodes.Ldind_I4),
-            Create(OpCodes.Brfalse_S, target)];
+        FieldDefinition runs = _counters.GetValueOrDefault(counter) ?? (_counters[counter] = AddCounter(counter));
+        Instruction[] test = [Create(OpCodes.Ldsfld, runs), Create(OpCodes.Brfalse_S, target)];
+        return runs.Name == counter ? test
+            : [.. test, Create(OpCodes.Ldsfld, runs), Create(OpCodes.Ldind_I4), Create(OpCodes.Brfalse_S, target)];
     }
 
     /// <summary>Returns a method of the bridge, which <paramref name="define"/> adds to it at the first use.</summary>
@@ -137,6 +146,8 @@ internal sealed class HookBridge
             Hook.DropTimer => [types.Void, types.Object, types.String],
             Hook.NoteRead => [types.Void, TypeHandle, types.String, types.Int32],
             Hook.Preempt => [types.Void, types.Int64, types.String, types.String],
+            Hook.Access => [types.Void, types.Object, new ByReferenceType(types.Byte), types.IntPtr, types.Int32, types.String],
+            Hook.Reach => [types.Void, TypeHandle, types.Int32],
             Hook.CallNative => [types.Boolean, TypeHandle, types.String, types.String, types.Object],
             _ => [types.Object, types.String, new ArrayType(types.Object), TypeHandle],
         };
@@ -160,11 +171,11 @@ internal sealed class HookBridge
     }
 
     // static readonly int* Runs = Find("AddressOfRuns") is not 0 and var found ? found() : null;
-    private FieldDefinition AddRuns()
+    private FieldDefinition AddCounter(string counter)
     {
         Instruction missing = Create(OpCodes.Nop);
         return AddAddress(
-            AddressOfRuns, Create(OpCodes.Dup), Create(OpCodes.Brfalse_S, missing),
+            AddressOf + counter, Create(OpCodes.Dup), Create(OpCodes.Brfalse_S, missing),
             Create(OpCodes.Calli, new CallSite(_module.TypeSystem.IntPtr)), missing);
     }
 

@@ -9,8 +9,11 @@ internal enum Origin
     /// <summary>A package that belongs to .NET. Like the framework, it is never preempted.</summary>
     PackageOfDotNet,
 
-    /// <summary>A project of the user, or any other package.</summary>
+    /// <summary>Any other package, or an assembly that the test project lets all processes share.</summary>
     Program,
+
+    /// <summary>A project of the user, or a package that the test project names. It also reports its plain accesses.</summary>
+    UnderTest,
 
     /// <summary>The test assembly.</summary>
     Tests,

@@ -7,34 +7,28 @@
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using Mono.Cecil.Rocks;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel.Interception;
 using static Mono.Cecil.Cil.Instruction;
 
 namespace SimGraph.InterceptionPatcher.Rewriting;
 
-/// <summary>Adds the points at which a run may preempt a thread to the methods of one module.</summary>
+/// <summary>Plans the points of a module at which a run may preempt a thread, besides its <see cref="AccessPoints"/>.</summary>
 internal sealed class PreemptionRewriter(HookBridge bridge)
 {
-    public void Insert(MethodDefinition method)
+    public IEnumerable<Insertion> Plan(MethodDefinition method)
     {
-        if (method is { IsConstructor: true, IsStatic: true } || !method.Body.Instructions.Any(static one => OperationOf(one) is not null))
-        {
-            return;
-        }
-
-        var places = new CodePlaces(method);
-        method.Body.SimplifyMacros();
-        ILProcessor code = method.Body.GetILProcessor();
+        CodePlaces? places = null;
         int count = 0;
         Instruction[] Point(Instruction use, string when) =>
         [
             Create(OpCodes.Ldc_I8, PatchedFiles.HashOf($"{method.FullName} {count++}")),
-            Create(OpCodes.Ldstr, $"in {places.Of(use)}, {when}"), Create(OpCodes.Call, bridge.MethodOf("PreemptHere", DefineCall)),
+            Create(OpCodes.Ldstr, $"in {(places ??= new(method)).Of(use)}, {when}"),
+            Create(OpCodes.Call, bridge.MethodOf("PreemptHere", DefineCall)),
         ];
 
-        foreach (Instruction use in method.Body.Instructions.ToArray())
+        foreach (Instruction use in method is { IsConstructor: true, IsStatic: true } ? [] : method.Body.Instructions)
         {
             if (OperationOf(use) is not { } operation)
             {
@@ -43,18 +37,11 @@ internal sealed class PreemptionRewriter(HookBridge bridge)
 
             // A thread that is still preempted at the end of its run throws. That must not happen between a lock and its try block.
             string member = use.Operand is MethodReference called ? called.Name : string.Empty;
-            if (!IsAny(member, "Enter", "TryEnter", "Wait") && CodeInsertion.StartOf(use).OpCode != OpCodes.Tail)
-            {
-                Array.ForEach([.. Enumerable.Reverse(Point(use, $"after {operation}"))], next => code.InsertAfter(use, next));
-            }
-
-            if (!IsAny(member, "Exit", "Release", ".ctor") && operation != "Lock.Dispose")
-            {
-                code.Precede(use, Point(use, $"before {operation}"));
-            }
+            bool hasAfter = !IsAny(member, "Enter", "TryEnter", "Wait") && CodeInsertion.StartOf(use).OpCode != OpCodes.Tail;
+            bool hasBefore = !IsAny(member, "Exit", "Release", ".ctor") && operation != "Lock.Dispose";
+            Instruction[] after = hasAfter ? Point(use, $"after {operation}") : [];
+            yield return new Insertion(use, hasBefore ? Point(use, $"before {operation}") : [], after);
         }
-
-        method.Body.UseShortForms();
     }
 
     private static bool IsAny(string member, params string[] starts) =>

@@ -11,7 +11,9 @@ namespace SimGraph.InterceptionPatcher.Rewriting;
 /// Lets the test assembly report its uses of static fields and properties, because a test may take them for those of its machines. A run
 /// learns which ones its scenario reads, and which ones a setup has assigned in other assemblies.
 /// </summary>
-internal sealed class TestAccesses(HookBridge bridge)
+/// <param name="bridge">That of the test assembly.</param>
+/// <param name="added">The instructions that are not its own.</param>
+internal sealed class TestAccesses(HookBridge bridge, HashSet<Instruction> added)
 {
     private int _places;
 
@@ -29,6 +31,7 @@ internal sealed class TestAccesses(HookBridge bridge)
 
     private Instruction[] NoteOf(Instruction access) => access switch
     {
+        _ when added.Contains(access) => [],
         { Operand: MemberReference { DeclaringType: { } type } }
             when PatchedFiles.IsOfCompiler(type.Name) || type.Scope.Name == bridge.Module.TypeSystem.CoreLibrary.Name => [],
         { OpCode.Code: Code.Ldsfld or Code.Ldsflda, Operand: FieldReference field } => Read(field, field.Name),

@@ -1,7 +1,6 @@
 // The calls arrive on the threads of the program. They must not hash its objects or run its code, because the program could see that.
 
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 using SimGraph.Posix.Faults;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
@@ -34,7 +33,7 @@ internal abstract class WorkTrails(ProgramCauses causes) : ICallResults
 
     public void OnReceived(Machine? server) => Current = server is null ? Trail.Empty : new Trail { Answer = (server, Now) };
 
-    public void OnRequest(ConnectionCauses connection)
+    public virtual void OnRequest(ConnectionCauses connection)
     {
         foreach (TimerStart timer in Current.Timers)
         {
@@ -76,7 +75,7 @@ internal abstract class WorkTrails(ProgramCauses causes) : ICallResults
             return;
         }
 
-        if (causes.Run.Latest is null || IsSleep(state))
+        if (causes.Run.Latest is null || Delays.IsSleep(state))
         {
             Current = start.Trail;
         }
@@ -146,22 +145,8 @@ internal abstract class WorkTrails(ProgramCauses causes) : ICallResults
         }
     }
 
-    /// <summary>Whether <c>Task.WhenAny</c> waits for a task.</summary>
-    public static bool IsInWhenAny(Task task) =>
-        ContinuationOf(task) is var next && (next is List<object?> several ? several.Exists(IsWhenAny) : IsWhenAny(next));
-
     /// <summary>Calls .NET without the program noticing.</summary>
     protected abstract T Unsimulated<T>(Func<T> call);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "m_continuationObject")]
-    private static extern ref object? ContinuationOf(Task task);
-
-    private static bool IsWhenAny(object? next) => next?.GetType().Name is "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1";
-
-    // The end of a delay is a timeout only if it competes with other work.
-    private static bool IsSleep(object? state) => state is Task delay
-        ? delay.GetType().Name is "DelayPromise" or "DelayPromiseWithCancellation" && !IsInWhenAny(delay)
-        : state?.GetType().DeclaringType == typeof(PeriodicTimer);
 
     private FaultMark? ExplainTimeout(TimerStart start)
     {

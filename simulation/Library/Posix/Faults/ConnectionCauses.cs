@@ -33,6 +33,9 @@ internal sealed class ConnectionCauses
     /// <summary>Whether the client waits for an answer, or for its rest: it reads, and the server does not read again yet.</summary>
     public bool IsInUse => WaitingSince is not null || (_isClient && _isReading && OtherEnd is { _isReading: false });
 
+    /// <summary>When the request began whose answer a reader of the client already waits for; null if there is none.</summary>
+    public TimeSpan? AwaitedSince => _isReading ? WaitingSince : null;
+
     /// <summary>The fault after which nothing arrives any more, although the connection seems to be open.</summary>
     public FaultMark? Silence => _connection is { IsOpen: true, HasEnded: false } and not { IsPeerOpen: true, IsPeerReachable: true }
         ? BrokenBy : null;

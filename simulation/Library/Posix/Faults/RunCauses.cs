@@ -135,6 +135,9 @@ internal sealed class RunCauses(World world) : ITraceObserver
                 when fault?.Kind is "network.reset" or "network.half-open" or "network.silence" or "network.lost-in-flight":
                 MarkConnections(machine, fault, second);
                 break;
+            case TraceKind.Fault when fault?.Kind == "machine.starvation":
+                Of(machine).Delays.Add(fault, world.Now, world.Now + new TimeSpan(second));
+                break;
             case TraceKind.Fault when fault?.IsOf("network.datagram") == true:
                 Of(machine).OnLocalError(fault);
                 break;

@@ -2,8 +2,9 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Rules.Hooks;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
+using SimGraph.Rules.Hooks;
 using static SimGraph.InterceptionPatcher.Editing.CodeInsertion;
 
 namespace SimGraph.Hosting.Patching;
@@ -49,7 +50,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public static IEnumerable<string> Pointers =>
     [
         ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer,
-        MemoryHook.Pointer, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table, UseInstance,
+        HostedMemoryHook.Pointer, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table, UseInstance,
     ];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
@@ -69,7 +70,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchAllocationCounters();
             PatchDynamicMethods();
             new CollectorStubs(core, hook).PatchCore();
-            new OrderPoints(core, new MemoryHook(core, hook)).PatchCore();
+            new OrderPoints(core, new HostedMemoryHook(core, hook).Define()).PatchCore();
             new PackageHook(core, hook).Define();
             return [];
         }

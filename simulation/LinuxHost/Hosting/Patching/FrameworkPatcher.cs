@@ -1,4 +1,5 @@
 using Mono.Cecil;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Patching;
@@ -31,7 +32,7 @@ internal static class FrameworkPatcher
 
         // Nothing else rewrites this large assembly, so the private runtime has it patched and precompiled again.
         ModuleDefinition json = changed[JsonClock.File] = framework.Read(JsonClock.File);
-        OrderPoints.PatchFramework(json, hook);
+        OrderPoints.PatchFramework(json, new HostedMemoryHook(json, hook));
         JsonClock.Remove(json);
         foreach (string file in framework.Assemblies)
         {

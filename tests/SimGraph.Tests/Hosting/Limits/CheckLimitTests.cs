@@ -5,13 +5,14 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;
 
-/// <summary>Keeps the list of <see cref="CheckLimits"/> complete, tested and true.</summary>
+/// <summary>Keeps the list of <c>CheckLimits</c> complete, tested and true.</summary>
 public sealed partial class CheckLimitTests
 {
     // The folders of simulation/ whose code decides what is checked. The decoders of protocols in Rules do not.
     private static readonly string[] Folders =
     [
-        "LinuxHost/Hosting/Driver/Systems/Sweeps", "LinuxHost/Hosting/Guest/Calls", "LinuxHost/Hosting/Guest/Runtime/Races",
+        "Library/Interception/Races/Detection", "Library/InterceptionPatcher/Accesses",
+        "LinuxHost/Hosting/Driver/Systems/Sweeps", "LinuxHost/Hosting/Guest/Calls",
         "LinuxHost/Hosting/Guest/Runtime/Rewriting", "LinuxHost/Hosting/Guest/Runtime/Verdicts", "LinuxHost/Hosting/Guest/Stops",
         "LinuxHost/Suites/Driver/Applications", "LinuxHost/Suites/Driver/Campaigns", "LinuxHost/Suites/Guest/Applications",
         "LinuxHost/Suites/Guest/Calls", "LinuxHost/Suites/Guest/Faults", "LinuxHost/Suites/Guest/Hosts", "LinuxHost/Suites/Guest/Rows",

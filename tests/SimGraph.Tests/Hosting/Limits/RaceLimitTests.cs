@@ -1,14 +1,15 @@
 using System.Runtime.InteropServices;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Guest.Runtime.Effects;
-using SimGraph.Hosting.Guest.Runtime.Races;
-using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Faults;
+using SimGraph.InterceptionPatcher.Accesses;
+using SimGraph.InterceptionPatcher.Effects;
 using SimGraph.Rules.Coverage;
+using SimGraph.Simulation.Interception.Races.Detection;
+using SimGraph.Simulation.Interception.Races.Events;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;
@@ -171,7 +172,8 @@ public sealed class RaceLimitTests
     private static List<CoverageGap> GapsOf(Action<RaceDetector> work)
     {
         List<CoverageGap> gaps = [];
-        var plans = new CallPlans(new FrameworkEffects([RuntimeEnvironment.GetRuntimeDirectory()], cache: null));
+        var plans = new CallPlans(
+            new FrameworkEffects([RuntimeEnvironment.GetRuntimeDirectory()], EffectAnalysis.Create, static (_, compute) => compute()));
         work(new RaceDetector(static () => string.Empty, static function => function(), plans)
         {
             Found = static _ => { },
@@ -238,7 +240,7 @@ public sealed class RaceLimitTests
 
         il.Emit(OpCodes.Ret);
         using var core = ModuleDefinition.CreateModule("Core.dll", ModuleKind.Dll);
-        var points = new AccessPoints(module, new MemoryHook(module, new HookType(core, handlers: [])), _ => field);
+        var points = new AccessPoints(module, new HostedMemoryHook(module, new HookType(core, handlers: [])), _ => field);
         return [.. points.Plan(method).SelectMany(static one => one.Before).Select(static one => one.Operand).OfType<string>()];
     }
 }

@@ -47,9 +47,8 @@ internal static class PreemptionPasses
             from seed in Enumerable.Range(1, search.Kept.Count > 1 ? SeedsMax : 0)
             from site in search.Kept
             let alone = Keeping([site])
-            select new ShrinkCandidate(
-                $"{site} with seed {seed}",
-                alone with { Seed = (ulong)seed, Fixed = alone.Fixed.SetItem(PreemptionSites.OfRun, FixedAnswer.Largest) });
+            let all = alone.Fixed.SetItem(PreemptionSites.OfRun, FixedAnswer.Largest).SetItem(PreemptionSites.Kinds, FixedAnswer.Largest)
+            select new ShrinkCandidate($"{site} with seed {seed}", alone with { Seed = (ulong)seed, Fixed = all });
         loop.TryFirst(reordered, tried: []);
     }
 

@@ -29,6 +29,6 @@ internal interface IInterception
     /// <summary>Waits until the errors that faults have caused cease, and fails the run if they do not.</summary>
     Task RecoverAsync();
 
-    /// <summary>Adds what only the simulated system knows about a violation.</summary>
+    /// <summary>Adds what only the simulated system knows: about a violation, races, and the code that has run.</summary>
     RunResult Explain(RunResult result);
 }

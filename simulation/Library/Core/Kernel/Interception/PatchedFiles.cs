@@ -41,6 +41,15 @@ internal static class PatchedFiles
     /// <summary>The field of the hooks' class that counts the runs in progress. While it is 0, rewritten code calls no hook.</summary>
     public const string RunsField = "Runs";
 
+    /// <summary>Its field that counts the runs which want to hear of accesses to memory.</summary>
+    public const string WatchersField = "Watchers";
+
+    /// <summary>The constant of a bridge that lists the methods and catch blocks of code under test.</summary>
+    public const string CodeTable = "Code";
+
+    /// <summary>The options in the runtimeconfig.json that name the shared assemblies, and the packages under test.</summary>
+    public const string SharedOption = "SimGraph.SharedAssemblies", UnderTestOption = "SimGraph.CodeUnderTest";
+
     /// <summary>The folder in a project's output. It has one subfolder for each runtime identifier, such as <c>linux-x64</c>.</summary>
     public const string Folder = "simgraph-runtime";
 
@@ -63,6 +72,15 @@ internal static class PatchedFiles
 
     /// <summary>The folder, beside the patched core library, with the copy of the patcher that rewrites what a run loads.</summary>
     public const string PatcherFolder = "patcher";
+
+    /// <summary>Reads a list of names that the build has put into the runtimeconfig.json.</summary>
+    public static HashSet<string> NamesIn(string option) => new(
+        $"{AppContext.GetData(option)}".Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
+        StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Changes whenever the test project asks for another rewriting of an assembly.</summary>
+    public static string RoleOf(string assembly) =>
+        $"{NamesIn(SharedOption).Contains(assembly)} {NamesIn(UnderTestOption).Contains(assembly)}";
 
     /// <summary>The name of the field of the bridge that is true once code outside all runs has assigned a static field.</summary>
     public static string AssignmentMarkOf(string type, string field) => $"{type.Replace('/', '+')}::{field}";

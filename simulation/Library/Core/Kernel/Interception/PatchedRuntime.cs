@@ -76,6 +76,9 @@ internal static class PatchedRuntime
     /// <summary>Counts the start or the end of a run. Rewritten code calls its hooks only while one is in progress.</summary>
     public static void CountRuns(int change) => Interlocked.Add(ref Runs(null), change);
 
+    /// <summary>The same for a run that wants to hear of accesses to memory.</summary>
+    public static void CountWatchers(int change) => Interlocked.Add(ref Watchers(null), change);
+
     /// <summary>Gives this thread to a run until the result is disposed; null lets .NET behave as usual.</summary>
     public static Scope Use(IInterception? run)
     {
@@ -97,11 +100,6 @@ internal static class PatchedRuntime
                select method.MethodHandle.GetFunctionPointer(),
         ];
 
-    /// <summary>Reads a list of names that the build has put into the runtimeconfig.json.</summary>
-    public static HashSet<string> NamesIn(string option) => new(
-        $"{AppContext.GetData(option)}".Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
-        StringComparer.OrdinalIgnoreCase);
-
     private static void Set(IInterception? run)
     {
         if (Current != run)
@@ -116,6 +114,9 @@ internal static class PatchedRuntime
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = PatchedFiles.RunsField)]
     private static extern ref int Runs([UnsafeAccessorType(HookName)] object? hook);
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = PatchedFiles.WatchersField)]
+    private static extern ref int Watchers([UnsafeAccessorType(HookName)] object? hook);
 
     private static string? FindProblem()
     {

@@ -12,7 +12,7 @@ internal sealed class StaticClass
 
     private static readonly ConditionalWeakTable<Type, StaticClass?> Known = [];
     private static readonly ConditionalWeakTable<Type, Type?> BridgesOfTests = [];
-    private static readonly HashSet<string> SharedAssemblies = PatchedRuntime.NamesIn("SimGraph.SharedAssemblies");
+    private static readonly HashSet<string> SharedAssemblies = PatchedFiles.NamesIn(PatchedFiles.SharedOption);
 
     private readonly Dictionary<string, int> _indexes;
     private readonly FieldInfo?[] _assignmentMarks;

@@ -32,6 +32,9 @@ internal abstract unsafe class StaticFields
     /// <summary>The calls that the rewritten code of the process has not awaited.</summary>
     public UnawaitedCalls Calls => field ??= new();
 
+    /// <summary>The array that holds the field which was found last.</summary>
+    public Array? LatestMemory { get; private set; }
+
     /// <summary>The fields that the process has used, with their values, in no particular order.</summary>
     public IEnumerable<(FieldInfo Field, object? Value)> All =>
         from state in _classes.Values.OfType<ClassState>()
@@ -85,6 +88,7 @@ internal abstract unsafe class StaticFields
             recent = isFinal ? cell : recent;
         }
 
+        LatestMemory = cell.Value;
         return ref cell.Value is null ? ref Unsafe.NullRef<byte>() : ref MemoryMarshal.GetArrayDataReference(cell.Value);
     }
 

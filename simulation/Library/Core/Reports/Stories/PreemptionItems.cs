@@ -34,6 +34,9 @@ internal static class PreemptionItems
         }
     }
 
+    public static IEnumerable<string> PlacesIn(IEnumerable<TraceRecord> events) =>
+        events.Select(static one => PlaceOf(one, Begins)).OfType<string>();
+
     private static string? PlaceOf(TraceRecord note, string start) =>
         note is { Kind: TraceKind.Note, Level: null, Text: { } text } && text.StartsWith(Topic, StringComparison.Ordinal)
         && text.Split($"{Topic}: {start}") is ["", var place] ? place : null;

@@ -14,7 +14,7 @@ internal sealed class ScheduleWaits(Schedule schedule)
     private const int SpinsOfDotNetMax = 1000;
 
     // The limit of a blocking wait mostly guards a test against a hang, so only a tenth of a stall can make it expire.
-    private const int StallsPerLimit = 10;
+    internal const int StallsPerLimit = 10;
 
     private readonly List<BlockedThread> _blocked = [];
     private int _progress;

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Channel;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Stops;
@@ -15,6 +14,7 @@ using SimGraph.Posix;
 using SimGraph.Rules.Coverage;
 using SimGraph.Rules.Exceptions;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
 using SimGraph.Posix.Causes;
 using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Hosting.Guest.Stops;
 
@@ -130,7 +131,7 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
     // A delay that the stop simply awaits is a pause, not the time limit of another wait.
     private static bool IsTimeLimit(object timer) => Caller.Unsimulated(() =>
         CoreLibrary.StateOfTimer(timer) is not Task task || !task.GetType().Name.StartsWith("Delay", StringComparison.Ordinal)
-        || WorkTrails.IsInWhenAny(task));
+        || Delays.IsInWhenAny(task));
 
     private int IndexOf(object? waiter) => _waits.FindIndex(wait => wait.Waiter == waiter);
 

@@ -4,10 +4,10 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Session;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Suites.Guest.Calls;

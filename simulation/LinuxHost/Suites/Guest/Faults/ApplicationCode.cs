@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Suites.Guest.Session;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Routes;
 using SimGraph.Simulation.Kernel;
 

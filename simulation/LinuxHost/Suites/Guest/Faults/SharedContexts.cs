@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Rules.Coverage;
+using SimGraph.Simulation.Interception.Races.Detection;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;
 

@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Rules.Coverage;
 using SimGraph.Rules.Outcomes;
 using SimGraph.Rules.Trials;
+using SimGraph.Simulation.Interception.Races.Detection;
 
 // The pools and caches of a web framework order two requests by accident, which hides their races from the detector. So the copies advance
 // in step: the first to reach a write waits there for the other. Timers and other background work wait in the same way for a further copy.

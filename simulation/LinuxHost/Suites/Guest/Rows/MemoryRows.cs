@@ -1,6 +1,5 @@
 using System.Collections;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Rules.Calls;

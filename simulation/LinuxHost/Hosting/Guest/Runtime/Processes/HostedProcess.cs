@@ -3,7 +3,6 @@
 
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Files;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
@@ -15,6 +14,7 @@ using SimGraph.Posix.Faults;
 using SimGraph.Posix.Sockets;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Threads;

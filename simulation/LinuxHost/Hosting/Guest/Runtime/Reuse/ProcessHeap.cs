@@ -7,8 +7,8 @@ using System.Runtime.CompilerServices;
 using System.Runtime.ConstrainedExecution;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Interception.Races.Detection;
 
 namespace SimGraph.Hosting.Guest.Runtime.Reuse;
 

@@ -2,6 +2,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;

@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Accesses;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 

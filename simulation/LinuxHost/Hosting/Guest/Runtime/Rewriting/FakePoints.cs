@@ -5,6 +5,7 @@ using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using SimGraph.InterceptionPatcher.Editing;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;

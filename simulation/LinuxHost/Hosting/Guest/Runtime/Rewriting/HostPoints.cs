@@ -1,7 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
-using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
 using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Rules.Hooks;

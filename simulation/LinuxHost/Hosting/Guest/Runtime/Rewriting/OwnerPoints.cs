@@ -3,6 +3,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Rules.Hooks;
 
@@ -19,7 +20,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
     {
         TypeDefinition[] classes =
             [.. module.GetTypes().Where(static type => type is { IsClass: true, IsValueType: false, Name: not ['<', ..] })];
-        ILookup<bool, TypeDefinition> byStop = classes.Where(static type => !UsagePoints.IsGenerated(type)).ToLookup(CanBeStopped);
+        ILookup<bool, TypeDefinition> byStop = classes.Where(static type => !CodeFacts.IsGenerated(type)).ToLookup(CanBeStopped);
         TypeDefinition[] parts = [.. byStop[false].Where(MayStartWork)];
         MethodDefinition[] entries = [.. byStop[true].SelectMany(EntriesOf).Where(static one => !AsyncStubs.HasAsyncFlag(one))];
         Action[] surroundings = [.. entries.Select(PlanEntry)];

@@ -13,6 +13,7 @@ using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel;
 using MethodDefinition = Mono.Cecil.MethodDefinition;
@@ -146,7 +147,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             Action? showOwners = GetsOwnerPoints(path) ? new OwnerPoints(module, Hook).PlanProgram() : null;
             if (GetsSwitchPoints(path))
             {
-                var memory = new MemoryHook(module, Hook);
+                var memory = new HostedMemoryHook(module, Hook);
                 new SwitchPoints(module, Hook, isPackage).Insert(memory);
                 new UsagePoints(module, Hook, isPackage, Own).Insert(memory.StaticAddresses);
             }
@@ -171,7 +172,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         }
 
         isPatched |= IsUnpatchedJson(path, isFramework) && JsonClock.Remove(module);
-        isPatched |= GetsOnlyOrderPoints(path, isFramework) && OrderPoints.PatchFramework(module, Hook);
+        isPatched |= GetsOnlyOrderPoints(path, isFramework) && OrderPoints.PatchFramework(module, new HostedMemoryHook(module, Hook));
         isPatched |= GetsHostPoints(path) && new OwnerPoints(module, Hook).PatchHost();
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook) { ShowsInitializers = !isFramework }.Rewrite();
         return isPatched ? Write(module) : null;

@@ -3,10 +3,12 @@
 
 using System.Reflection;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Guest.Runtime.Effects;
+using System.Text;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Effects;
+using SimGraph.Simulation.Interception.Races.Detection;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 
@@ -29,7 +31,8 @@ internal sealed class RewrittenAssemblies
         _cache = PrecompiledAssemblies.SourcesOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
         var effects = new ContentCache(Path.Join(runtime, "effects"), CacheLimits.Effects);
-        CallPlans = new CallPlans(new FrameworkEffects(patcher.Frameworks, effects));
+        CallPlans = new CallPlans(
+            new FrameworkEffects(patcher.Frameworks, EffectAnalysis.Create, (name, compute) => Cached(effects, name, compute)));
 
         // Rewritten code also depends on parts of the simulator outside the patcher. The compiler derives this id from all its inputs.
         Guid simulator = typeof(RewrittenAssemblies).Module.ModuleVersionId;
@@ -108,5 +111,22 @@ internal sealed class RewrittenAssemblies
         file.Position = file.Length - ContentCache.ChecksumBytes - length.Length;
         file.ReadExactly(length);
         return BitConverter.ToInt32(length) != 0;
+    }
+
+    private string Cached(ContentCache cache, string name, Func<string> compute)
+    {
+        string[] versions = Array.ConvertAll(_patcher.Frameworks, static folder => Path.GetFileName(folder));
+        string key = ContentCache.KeyOf([], [name, typeof(RewrittenAssemblies).Module.ModuleVersionId.ToString(), .. versions]);
+        using FileStream? cached = cache.Open(key);
+        if (cached is null)
+        {
+            string text = compute();
+            cache.Add(key, Encoding.UTF8.GetBytes(text));
+            return text;
+        }
+
+        byte[] content = new byte[cached.Length - ContentCache.ChecksumBytes];
+        cached.ReadExactly(content);
+        return Encoding.UTF8.GetString(content);
     }
 }

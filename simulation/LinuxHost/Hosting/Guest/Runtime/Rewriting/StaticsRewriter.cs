@@ -11,6 +11,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
@@ -84,9 +85,6 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     private static bool IsState(FieldDefinition field) =>
         field is { IsStatic: true, IsLiteral: false } && !field.Attributes.HasFlag(FieldAttributes.HasFieldRVA);
 
-    public static bool IsThreadStatic(FieldDefinition field) =>
-        field.CustomAttributes.Any(static attribute => attribute.AttributeType.FullName == "System.ThreadStaticAttribute");
-
     private static bool IsInitializedByCalls(TypeDefinition type) => !type.IsBeforeFieldInit && type.GetStaticConstructor() is not null;
 
     public static TypeReference SelfOf(TypeDefinition type) =>
@@ -159,7 +157,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
         var ready = new FieldDefinition($"{Prefix}Ready", FieldAttributes.Private | FieldAttributes.Static, module.TypeSystem.Boolean);
         type.Fields.Add(ready);
         FieldDefinition[] fields = [.. type.Fields.Where(IsState)];
-        foreach (IGrouping<bool, FieldDefinition> group in fields.GroupBy(IsThreadStatic))
+        foreach (IGrouping<bool, FieldDefinition> group in fields.GroupBy(CodeFacts.IsThreadStatic))
         {
             AddReset(type, group.Key ? ResetThread : Reset, group);
         }

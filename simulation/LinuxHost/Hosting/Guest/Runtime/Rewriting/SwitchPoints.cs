@@ -5,8 +5,11 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
+using SimGraph.Simulation.Interception.Races.Events;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
@@ -23,7 +26,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     // Longer methods of packages fill generated tables, and the cost of inserting code grows with the square of their length.
     private const int PackageInstructionsMax = 10_000;
 
-    private readonly HashSet<IMetadataScope> _missing = [];
+    private readonly CodeFacts _facts = new();
     private readonly AccessLabels _labels = new();
     private readonly PackageHook _package = new(module, hook);
 
@@ -37,7 +40,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     /// <summary>Also inserts the calls of the race detector, so that no switch separates one of them from its access.</summary>
     public void Insert(MemoryHook memory)
     {
-        var accesses = new AccessPoints(module, memory, Resolve);
+        var accesses = new AccessPoints(module, memory, _facts.Resolve);
         var order = new OrderPoints(module, memory) { HasAccessPoints = !isPackage };
         order.Insert(module.GetTypes(), method => Plan(method, accesses, memory));
         foreach (MethodDefinition method in module.GetTypes().Select(static type => type.GetStaticConstructor())
@@ -63,14 +66,19 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
             return [];
         }
 
-        return isPackage ? [.. accesses.PlanMockAnswer(method), .. accesses.PlanThreadLocals(method), .. PlanInPackage(method.Body)]
+        return isPackage ? [.. PlanMockAnswer(method, memory), .. accesses.PlanThreadLocals(method), .. PlanInPackage(method.Body)]
             : [.. accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. PlanInProgram(method), .. PlanFinePoints(method, memory)];
     }
+
+    // Moq, NSubstitute and FakeItEasy all answer through this property.
+    private static IEnumerable<Insertion> PlanMockAnswer(MethodDefinition method, MemoryHook memory) =>
+        method.Name == TestHooks.MockAnswer.Name && method.DeclaringType.FullName == TestHooks.MockAnswer.Type
+            ? [new(method.Body.Instructions[0], memory.Of(Instruction.Create(OpCodes.Ldarg_1), MemoryEvent.UseFake))] : [];
 
     private IEnumerable<Insertion> PlanInPackage(MethodBody body)
     {
         HashSet<Instruction> accesses = [.. FindAccesses(body)];
-        HashSet<Instruction> targets = [.. body.Instructions.SelectMany(TargetsOf)];
+        HashSet<Instruction> targets = [.. body.Instructions.SelectMany(CodeFacts.TargetsOf)];
         bool isFirstOfBlock = true;
         foreach (Instruction instruction in body.Instructions)
         {
@@ -91,13 +99,6 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
             }
         }
     }
-
-    public static Instruction[] TargetsOf(Instruction jump) => jump.Operand switch
-    {
-        Instruction target => [target],
-        Instruction[] cases => cases,
-        _ => [],
-    };
 
     private static bool Synchronizes(MethodReference called) =>
         called.DeclaringType is { Namespace: "System.Threading", Name: "Interlocked" or "Lock" or "Monitor" or "Volatile" };
@@ -144,7 +145,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
         }
 
         // In "_gate.Wait()", the load of the readonly field is a switch point already.
-        if (operation.Previous is { Operand: FieldReference field } load && IsShared(load) && Resolve(field)!.IsInitOnly)
+        if (operation.Previous is { Operand: FieldReference field } load && IsShared(load) && _facts.Resolve(field)!.IsInitOnly)
         {
             return false;
         }
@@ -181,24 +182,9 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     };
 
     // A readonly field cannot change, but the object that it refers to can, in framework code that has no switch points.
-    private bool IsShared(FieldReference reference) => Resolve(reference) is { DeclaringType: var owner } field
+    private bool IsShared(FieldReference reference) => _facts.Resolve(reference) is { DeclaringType: var owner } field
         && (field.IsStatic ? !IsCompilerCache(owner) : !owner.IsValueType && !IsStateOfMethod(owner))
         && (!field.IsInitOnly || field.FieldType is { IsValueType: false, MetadataType: not MetadataType.String });
-
-    private FieldDefinition? Resolve(FieldReference field)
-    {
-        IMetadataScope scope = field.DeclaringType.Scope;
-        try
-        {
-            return _missing.Contains(scope) ? null : field.Resolve();
-        }
-        catch (AssemblyResolutionException)
-        {
-            // An optional dependency that is missing: the instruction cannot run.
-            _missing.Add(scope);
-            return null;
-        }
-    }
 
     // Cached delegates survive in a warm process, so the code that fills them must have no switch points.
     private static bool IsCompilerCache(TypeDefinition type) => type.Name.StartsWith('<');

@@ -5,6 +5,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel;
 
@@ -27,7 +28,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
             return;
         }
 
-        foreach (MethodDefinition method in module.GetTypes().Where(static type => !IsGenerated(type))
+        foreach (MethodDefinition method in module.GetTypes().Where(static type => !CodeFacts.IsGenerated(type))
             .SelectMany(static type => type.Methods).Where(static one => one.HasBody))
         {
             method.Body.SimplifyMacros();
@@ -48,10 +49,6 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
             method.Body.UseShortForms();
         }
     }
-
-    // The bookkeeping that test frameworks and coverage tools compile into the program's assemblies.
-    public static bool IsGenerated(TypeDefinition type) => type.DeclaringType is { } outer ? IsGenerated(outer)
-        : type.Namespace.Split('.') is ["TUnit" or "Coverlet", ..] or ["Microsoft", "CodeCoverage", ..];
 
     private static bool UsesClock(MethodReference called, TypeReference owner) => (owner.Namespace, owner.Name) switch
     {

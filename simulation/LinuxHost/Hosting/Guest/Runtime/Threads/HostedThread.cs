@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Posix.Causes;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

@@ -1,5 +1,6 @@
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Interception.Races.Detection;
+using SimGraph.Simulation.Interception.Races.Events;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Guest.Runtime.Rewriting;
+using SimGraph.InterceptionPatcher.Accesses;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Threads;
 using SimGraph.Posix.Causes;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Threads;
 

@@ -2,9 +2,10 @@
 // the same collection meanwhile, nothing orders the two calls. That is a data race, whether or not this run corrupts anything.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Patching;
 using SimGraph.Rules.Exceptions;
+using SimGraph.Simulation.Interception.Races.Detection;
+using SimGraph.Simulation.Interception.Races.Events;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

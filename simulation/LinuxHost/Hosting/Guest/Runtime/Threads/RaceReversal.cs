@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Guest.Runtime.Races;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

@@ -7,6 +7,7 @@ using Microsoft.Win32.SafeHandles;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Patching;
 using SimGraph.Posix.Causes;
+using SimGraph.Simulation.Interception.Races.Events;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 

@@ -206,7 +206,7 @@ internal sealed class ThreadControl(World world, int[] processor)
         PassToScheduler();
     }
 
-    /// <summary>Calls <see cref="Races.AddressOwners.Weaken"/> for each thread.</summary>
+    /// <summary>Calls <c>AddressOwners.Weaken</c> for each thread.</summary>
     public List<Action> WeakenAddresses() => _all.ConvertAll(static known => known.Hosted.Addresses.Weaken());
 
     public void Add(HostedThread hosted, Thread thread) => _all.Add((hosted, thread));

@@ -1,11 +1,11 @@
 // With --seed, the report has only the innermost stack frame of the earlier access, because the whole stack comes from a repeated run.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Rules.Coverage;
 using SimGraph.Rules.Exceptions;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
@@ -67,19 +67,8 @@ internal sealed class RaceLog(HostedPlan plan)
             Frames = [access.Site, .. TestFailureText.FramesIn(access.Stack)],
         };
 
-    // A field has a qualified name. An array or a collection has only a type, so a method that changes it distinguishes it from others.
-    private static string SubjectOf(DetectedRace race)
-    {
-        string? writer = new[] { race.First, race.Second }.Where(static one => one.Writes).Select(static one => one.Method)
-            .Min(StringComparer.Ordinal);
-        return race.Target.Contains('.', StringComparison.Ordinal) ? race.Target : $"{race.Target} in {writer ?? race.Second.Method}";
-    }
-
-    private RaceWarning WarningOf(DetectedRace race) => new(SubjectOf(race), SideOf(race.First), SideOf(race.Second))
-    {
-        Kind = race.Kind,
-        HasBothStacks = _watched.Contains(race.First.Label),
-    };
+    private RaceWarning WarningOf(DetectedRace race) =>
+        race.ToWarning(SideOf) with { HasBothStacks = _watched.Contains(race.First.Label) };
 
     private void Add(HostedProcess process, DetectedRace race)
     {

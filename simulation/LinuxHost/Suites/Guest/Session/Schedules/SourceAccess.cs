@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.InterceptionPatcher.Accesses;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;

@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;

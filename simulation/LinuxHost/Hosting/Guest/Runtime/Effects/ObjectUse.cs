@@ -1,9 +1,0 @@
-namespace SimGraph.Hosting.Guest.Runtime.Effects;
-
-/// <summary>What a call does with an object that is not thread-safe. Each use includes the earlier ones.</summary>
-internal enum ObjectUse
-{
-    None,
-    Read,
-    Write,
-}
