@@ -28,9 +28,19 @@ public sealed class RaceTests
     [InlineData("property", "writes Counter.Property")]
     [InlineData("static", "writes Counter._static")]
     [InlineData("element", "writes an element")]
-    [InlineData("queue", "Data race on a collection that is not thread-safe: Queue.Enqueue at RaceTests.cs")]
+    [InlineData("queue", "Data race on an object that is not thread-safe: Queue.Enqueue at RaceTests.cs")]
     public void A_race_in_an_async_method_is_found(string memory, string step) => Assert.Contains(
         step, Failures.Of(platform => CountTwiceAsync(platform.Tasks, counter => counter.AddAsync(memory))), StringComparison.Ordinal);
+
+    [Fact]
+    public void Overlapping_changes_of_another_object_of_dotnet_are_a_race() => Assert.Contains(
+        "not thread-safe: StringBuilder.Append at RaceTests.cs",
+        Failures.Of(static _ =>
+        {
+            var text = new System.Text.StringBuilder();
+            return Task.WhenAll(Task.Run(() => text.Append('a')), Task.Run(() => text.Append('b')));
+        }),
+        StringComparison.Ordinal);
 
     [Fact]
     public void Locked_updates_hold() =>

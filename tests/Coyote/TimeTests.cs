@@ -39,7 +39,8 @@ public sealed class TimeTests
 
     [Theory]
     [InlineData("delay", 1000, true)]
-    [InlineData("delay", 1001, false)]
+    [InlineData("delay", 60_000, true)]
+    [InlineData("delay", 60_001, false)]
     [InlineData("blocking", 100, true)]
     [InlineData("blocking", 101, false)]
     [InlineData("platform", 1, false)]
@@ -60,6 +61,33 @@ public sealed class TimeTests
             new() { Schedules = 200 });
         Assert.Equal((overtakes, true), (early > 0, late > early));
     }
+
+    [Fact]
+    public void A_timeout_of_seconds_can_complete_a_task_first() => Assert.Matches(
+        "(?s)InvalidOperationException.*by 5000 ms.*only a mistake",
+        Failures.Of(
+            static async _ =>
+            {
+                var result = new TaskCompletionSource();
+                await using var timeout = new Timer(_ => result.TrySetResult(), null, 5000, Timeout.Infinite);
+                await Task.Run(result.SetResult);
+            },
+            schedules: 500));
+
+    [Fact]
+    public void The_guards_and_sleeps_of_a_test_hold() => CoyoteTest.Run(
+        static async _ =>
+        {
+            List<int> results = [];
+            Task work = Task.Run(() => results.Add(1));
+            await Task.Delay(5000);
+            Assert.Equal(1, results[0]);
+            await work;
+            work = Task.Run(() => results.Add(2));
+            Assert.Same(work, await Task.WhenAny(work, Task.Delay(5000)));
+            await Task.Run(() => results.Add(3)).WaitAsync(TimeSpan.FromSeconds(1));
+        },
+        new() { Schedules = 300 });
 
     [Fact]
     public void The_longest_stall_is_an_option_that_the_report_names()

@@ -33,9 +33,10 @@ internal static class CollectionHooks
     internal static string NameOf(MethodReference called) => $"{called.DeclaringType.Name.Split('`')[0]}.{called.Name.TrimStart('.')}";
 
     /// <summary>The code to insert before the call. It is empty if the call uses no collection.</summary>
-    internal static Instruction[] For(MethodDefinition method, MethodReference called, Func<string> place)
+    /// <remarks>Another object that the call changes without synchronization counts as a collection too.</remarks>
+    internal static Instruction[] For(MethodDefinition method, MethodReference called, bool changesObject, Func<string> place)
     {
-        bool isOwn = UsesInstance(called);
+        bool isOwn = changesObject || UsesInstance(called);
         ParameterDefinition[] passed = UsesArguments(called) ? [.. called.Parameters.Where(IsCollection)] : [];
         if (!isOwn && passed.Length == 0)
         {
@@ -57,7 +58,7 @@ internal static class CollectionHooks
         return
         [
             .. arguments.Reverse().Select(static one => Instruction.Create(OpCodes.Stloc, one)),
-            .. isOwn ? Report(Instruction.Create(OpCodes.Dup), Changes(called)) : [],
+            .. isOwn ? Report(Instruction.Create(OpCodes.Dup), changesObject || Changes(called)) : [],
             .. passed.SelectMany(one => Report(Instruction.Create(OpCodes.Ldloc, arguments[one.Index]), changesFirst && one.Index == 0)),
             .. arguments.Select(static one => Instruction.Create(OpCodes.Ldloc, one)),
         ];

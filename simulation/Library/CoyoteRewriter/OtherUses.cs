@@ -10,6 +10,8 @@ namespace SimGraph.CoyoteRewriter;
 /// <param name="rewritten">The file names of the assemblies that have scheduling points of their own.</param>
 internal sealed class OtherUses(string[] rewritten)
 {
+    internal UnsafeCalls Unsafe { get; } = new();
+
     /// <summary>What the instruction does, in the words of a report. Null if it needs no scheduling point.</summary>
     internal string? ActionOf(MethodDefinition method, Instruction instruction) => instruction switch
     {

@@ -125,7 +125,10 @@ internal static class CodeHooks
 
     private static void Call(object? target, bool isWrite, string method, string place)
     {
-        if (CollectionCalls.CollectionOf(target) is { } collection && CanSwitch())
+        // The build knows what a method does with another object of .NET, but not with one of a subclass.
+        bool isChanged = isWrite && target is not null && method.AsSpan(0, method.IndexOf('.', StringComparison.Ordinal) + 1)
+            is [.. var type, _] && type.SequenceEqual(target.GetType().Name);
+        if ((isChanged ? target : CollectionCalls.CollectionOf(target)) is { } collection && CanSwitch())
         {
             StepLog.Approach();
             CollectionCalls.Interleave(collection, isWrite, method, place);

@@ -39,7 +39,7 @@ internal static class CollectionCalls
         {
             Specification.Assert(
                 other.Collection != collection || !(isWrite || other.IsWrite),
-                "Data race on a collection that is not thread-safe: {0} at {1} can overlap {2} at {3}.",
+                "Data race on an object that is not thread-safe: {0} at {1} can overlap {2} at {3}.",
                 method, place, other.Method, other.Place);
         }
 

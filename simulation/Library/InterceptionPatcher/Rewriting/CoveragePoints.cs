@@ -33,7 +33,8 @@ internal sealed class CoveragePoints(HookBridge bridge)
     private static bool IsWritten(MethodDefinition method) => !IsGenerated(method.DeclaringType)
         && (IsStateMachine(method.DeclaringType) ? method.Name == "MoveNext"
             : !Has(method, "StateMachineAttribute") && !Has(method, "GeneratedCodeAttribute") && method.Name != ".cctor"
-                && (method.Name.StartsWith('<') || !IsOfCompiler(method)) && (!method.IsSpecialName || Decides(method)));
+                && (method.Name.Contains("__", StringComparison.Ordinal) || !IsOfCompiler(method))
+                && (!method.IsSpecialName || Decides(method)));
 
     private static bool IsOfCompiler(MethodDefinition method) =>
         Has(method, "CompilerGeneratedAttribute") || method.DeclaringType.Name.StartsWith('<');
