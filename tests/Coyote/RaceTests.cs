@@ -43,6 +43,16 @@ public sealed class RaceTests
         StringComparison.Ordinal);
 
     [Fact]
+    public void That_includes_a_call_through_its_base_class() => Assert.Contains(
+        "not thread-safe: MemoryStream.WriteByte at RaceTests.cs",
+        Failures.Of(static async _ =>
+        {
+            using Stream stream = new MemoryStream();
+            await Task.WhenAll(Task.Run(() => stream.WriteByte(1)), Task.Run(() => stream.WriteByte(2)));
+        }),
+        StringComparison.Ordinal);
+
+    [Fact]
     public void Locked_updates_hold() =>
         CoyoteTest.Run(static platform => CountTwiceAsync(platform.Tasks, static counter => counter.AddLockedAsync()), Failures.Few);
 

@@ -84,7 +84,8 @@ public sealed class TimeTests
             Assert.Equal(1, results[0]);
             await work;
             work = Task.Run(() => results.Add(2));
-            Assert.Same(work, await Task.WhenAny(work, Task.Delay(5000)));
+            await Task.WhenAny(work, Task.Delay(5000));
+            Assert.Equal(2, results[1]);
             await Task.Run(() => results.Add(3)).WaitAsync(TimeSpan.FromSeconds(1));
         },
         new() { Schedules = 300 });

@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Interception;
 /// <summary>Opposite orders of locks are found without their deadlock, which a further run then forces.</summary>
 public sealed class LockOrderTests
 {
-    private static readonly SimulationTestOptions FewSeeds = new() { Seeds = 2, RepeatsInNewProcess = false };
+    private static readonly SimulationTestOptions FewSeeds = new() { Seeds = 12, RepeatsInNewProcess = false };
 
     [Fact]
     public void Threads_that_never_overlap_are_driven_into_their_deadlock() => Assert.Matches(
@@ -31,11 +31,33 @@ public sealed class LockOrderTests
             RunFindings.Describe(Runs.Passing(Payments(pause: null)).Counters));
     }
 
+    [Fact]
+    public void A_hang_that_only_the_held_thread_causes_is_no_finding() => SimulationTest.Run(
+        static async (world, _) =>
+        {
+            var done = new TaskCompletionSource();
+            Machine bank = world.AddMachine("bank", new());
+            bank.Boot((_, stop) =>
+            {
+                (object a, object b) = (new(), new());
+                Pay(a, b, new());
+                Pay(b, a, new());
+                done.SetResult();
+                return Task.Delay(Timeout.Infinite, stop);
+            });
+            await Task.Delay(10_000);
+            bank.Crash();
+            await done.Task;
+        },
+        options: FewSeeds);
+
     // Without a pause, the second thread waits for the end of the first.
     private static Func<World, Runtime.IPlatform, Task> Payments(int? pause, Lock? guard = null) => (world, _) =>
         world.AddMachine("bank", new()).Boot((_, _) =>
         {
             (object a, object b) = (new(), new());
+            Pay(a, b, guard ?? new());
+            Pay(b, a, guard ?? new());
             var first = new Thread(() => Pay(a, b, guard ?? new()));
             var second = new Thread(() =>
             {

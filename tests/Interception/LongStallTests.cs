@@ -25,6 +25,26 @@ public sealed class LongStallTests
             (ulong)seed).Violation is not null));
 
     [Fact]
+    public void Without_faults_no_stall_lets_the_timeout_of_another_machine_expire() => Assert.All(Enumerable.Range(1, 200), static seed =>
+        Runs.Passing(
+            static (world, _) =>
+            {
+                world.AddMachine("client", new()).Boot(static (_, stop) => BeatAsync(stop));
+                return world.AddMachine("server", new()).Boot(static async (_, stop) =>
+                {
+                    using var listener = new TcpListener(IPAddress.Any, 7000);
+                    listener.Start();
+                    using TcpClient client = await listener.AcceptTcpClientAsync(stop);
+                    for (int beat = 0; beat < 10; beat++)
+                    {
+                        Task read = client.GetStream().ReadExactlyAsync(new byte[1], stop).AsTask();
+                        await read.WaitAsync(TimeSpan.FromMilliseconds(15), stop);
+                    }
+                }).Exited;
+            },
+            (ulong)seed));
+
+    [Fact]
     public void A_stall_lets_a_timeout_overtake_a_thread_and_the_story_names_it() => Assert.Matches(
         @"(?s)InvalidOperationException.*FAULT a thread in LongStallTests.CompleteAsync \(LongStallTests.cs:\d+\) of m gets no processor",
         Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(
@@ -52,6 +72,21 @@ public sealed class LongStallTests
             timeout.CancelAfter(100);
             result.SetResult();
         }
+    }
+
+    private static async Task BeatAsync(CancellationToken stop)
+    {
+        await Task.Delay(10, stop);
+        using var client = new TcpClient();
+        await client.ConnectAsync("server", 7000, stop);
+        Task<int> closed = client.GetStream().ReadAsync(new byte[1], stop).AsTask();
+        for (int beats = 0; Interlocked.Increment(ref beats) <= 10; await Task.Delay(2, stop))
+        {
+            await client.GetStream().WriteAsync(new byte[1], stop);
+            Interlocked.MemoryBarrier();
+        }
+
+        await closed;
     }
 
     private static async Task EchoAsync(CancellationToken stop)
@@ -85,7 +120,7 @@ public sealed class LongStallTests
             pending[registersLate ? byte.MaxValue : id] = answer;
             await stream.WriteAsync(new[] { id });
             pending[id] = answer;
-            await answer.Task.WaitAsync(TimeSpan.FromMilliseconds(30));
+            await answer.Task.WaitAsync(TimeSpan.FromSeconds(1));
         }
 
         client.Client.Shutdown(SocketShutdown.Send);

@@ -22,6 +22,19 @@ public sealed class RebusTests
         Assert.True(await LostByAsync(server, "power loss", server.PowerLoss) is [], Lost);
     });
 
+    [Fact]
+    public void Only_the_package_that_the_project_names_is_code_under_test()
+    {
+        RunResult result = new World(new WorldOptions { Seed = 1 }).Run(static (world, _) =>
+        {
+            Machine server = world.AddMachine("server", new MachineOptions());
+            GC.KeepAlive(new NLog.LogFactory().GetCurrentClassLogger());
+            return LostByAsync(server, "crash", server.Crash);
+        });
+
+        Assert.Equal(typeof(IBus).Assembly, Assert.Single(result.Reached).Bridge.Assembly);
+    }
+
     private static async Task<string[]> LostByAsync(Machine server, string name, Action fault)
     {
         string[] orders = [.. Enumerable.Range(1, 10).Select(number => $"order {number} before the {name}")];

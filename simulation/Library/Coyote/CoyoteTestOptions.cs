@@ -42,9 +42,9 @@ public sealed record CoyoteTestOptions
     } = 20_000;
 
     /// <summary>
-    /// In some schedules, the timers of .NET overtake running work, by at most this time in total. The limit of a wait expires early
-    /// only within a tenth of it, and a timer of the platform's clock never does. A timeout of up to 60 times as much may overtake too,
-    /// but then only a mistake, such as a null reference, fails the test. Default 1 second.
+    /// In some schedules, the timers of .NET overtake running work, by at most this time in total. The limit of a blocking wait expires
+    /// early only within a tenth of it, and a timer of the platform's clock never does. A longer stall than that tenth excuses a
+    /// <see cref="TimeoutException"/>. A timeout of up to 60 times as much may overtake too, but then only a mistake counts. Default 1 s.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is negative.</exception>
     public TimeSpan LongestStall

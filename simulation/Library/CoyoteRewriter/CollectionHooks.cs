@@ -33,20 +33,20 @@ internal static class CollectionHooks
     internal static string NameOf(MethodReference called) => $"{called.DeclaringType.Name.Split('`')[0]}.{called.Name.TrimStart('.')}";
 
     /// <summary>The code to insert before the call. It is empty if the call uses no collection.</summary>
-    /// <remarks>Another object that the call changes without synchronization counts as a collection too.</remarks>
-    internal static Instruction[] For(MethodDefinition method, MethodReference called, bool changesObject, Func<string> place)
+    /// <remarks>An object of one of the <paramref name="changed"/> classes counts as a collection too.</remarks>
+    internal static Instruction[] For(MethodDefinition method, MethodReference called, string[] changed, Func<string> place)
     {
-        bool isOwn = changesObject || UsesInstance(called);
+        bool isOwn = UsesInstance(called);
         ParameterDefinition[] passed = UsesArguments(called) ? [.. called.Parameters.Where(IsCollection)] : [];
-        if (!isOwn && passed.Length == 0)
+        if (!isOwn && passed.Length + changed.Length == 0)
         {
             return [];
         }
 
         TypeSystem types = method.Module.TypeSystem;
-        Instruction[] Report(Instruction load, bool isWrite) =>
+        Instruction[] Report(Instruction load, bool isWrite, string? name = null) =>
         [
-            load, Instruction.Create(OpCodes.Ldstr, NameOf(called)), Instruction.Create(OpCodes.Ldstr, place()),
+            load, Instruction.Create(OpCodes.Ldstr, name ?? NameOf(called)), Instruction.Create(OpCodes.Ldstr, place()),
             CodeEdits.CallHook(method.Module, isWrite ? "ChangeCollection" : "ReadCollection", types.Object, types.String, types.String),
         ];
 
@@ -58,7 +58,8 @@ internal static class CollectionHooks
         return
         [
             .. arguments.Reverse().Select(static one => Instruction.Create(OpCodes.Stloc, one)),
-            .. isOwn ? Report(Instruction.Create(OpCodes.Dup), changesObject || Changes(called)) : [],
+            .. isOwn ? Report(Instruction.Create(OpCodes.Dup), Changes(called)) : [],
+            .. changed.SelectMany(type => Report(Instruction.Create(OpCodes.Dup), isWrite: true, $"{type}.{called.Name}")),
             .. passed.SelectMany(one => Report(Instruction.Create(OpCodes.Ldloc, arguments[one.Index]), changesFirst && one.Index == 0)),
             .. arguments.Select(static one => Instruction.Create(OpCodes.Ldloc, one)),
         ];

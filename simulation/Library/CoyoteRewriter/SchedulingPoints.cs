@@ -91,12 +91,12 @@ internal static class SchedulingPoints
             return use;
         }
 
-        bool changes = use is not [] && others.Unsafe.Changes(called);
+        string[] changed = use is [] ? [] : others.Unsafe.ChangedBy(method.Module, called);
         TypeReference? constraint = instruction.Previous is { OpCode.Code: Code.Constrained, Operand: TypeReference type } ? type : null;
         return
         [
             .. use,
-            .. constraint is null ? CollectionHooks.For(method, called, changes, () => SourceNames.PlaceOf(method, instruction)) : [],
+            .. constraint is null ? CollectionHooks.For(method, called, changed, () => SourceNames.PlaceOf(method, instruction)) : [],
             .. CallHookFor(method, instruction),
             .. SynchronizingCalls.MayDisposeSharedObject(called, constraint) ? [CodeEdits.CallHook(method.Module, "Switch")] : Nothing,
             .. SynchronizingCalls.LeavesLock(called, constraint) ? [CodeEdits.CallHook(method.Module, "LeaveLock")] : Nothing,

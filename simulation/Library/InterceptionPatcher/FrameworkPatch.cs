@@ -58,8 +58,9 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
     }
 
     // These pass data between the threads of a program without monitors, which a run sees everywhere.
-    private static bool Synchronizes(string file) => file[..^4] is "System.Threading" or "System.Threading.Channels" or "System.Linq.Parallel"
-        or "System.Threading.Tasks.Parallel" or "System.Threading.Tasks.Dataflow" or "System.Collections.Concurrent" or "System.IO.Pipelines";
+    private static bool Synchronizes(string file) => file[..^4] is "System.Threading" or "System.Threading.Channels"
+        or "System.Threading.Tasks.Parallel" or "System.Threading.Tasks.Dataflow" or "System.Linq.Parallel"
+        or "System.Collections.Concurrent" or "System.Collections.Immutable" or "System.IO.Pipelines";
 
     private static bool NeedsGuards(FrameworkFolder folder, string path)
     {

@@ -38,6 +38,7 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
     private bool IsRunTwice(ulong key) => StableHash.Mix(key ^ TwiceSalt) % 100 < (ulong)options.RunTwicePercent;
 
     // Opposite orders of locks only suggest a deadlock. The run that tries it holds a thread for long, so no other failure of it counts.
+    // Only a cycle of locks has a machine.
     private RunDigest ForceDeadlock(RunDigest passed, ScenarioRequest request)
     {
         if (passed.Result!.OpposedRequests is not [_, ..] requests)
@@ -50,7 +51,7 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
         var forced = new RunCase(seed) { Label = "deadlock", Choices = () => new DeadlockChoices(seed, chosen) };
         ScenarioOutcome outcome = forced.Run(scenario, request);
         var tried = new RunDigest(forced) { Outcome = outcome, Violation = outcome.Result.Violation };
-        return tried.Violation is { Name: "liveness.deadlock" } ? tried : passed with { FurtherWork = tried.Work };
+        return tried.Violation is { Name: "liveness.deadlock", Machine: not null } ? tried : passed with { FurtherWork = tried.Work };
     }
 
     private RunDigest RunAgain(RunDigest digest, RunResult first, ScenarioRequest request)

@@ -37,8 +37,10 @@ internal sealed partial class CodeCoverage
     public (string Summary, string[] Unreached)? Describe()
     {
         // Two builds of a program have the same code.
-        Block[] all = [.. _reached.SelectMany(static one => Read(one.Key, one.Value)).OrderByDescending(static one => one.IsReached)
-            .DistinctBy(static one => (one.Class, one.Name, one.Size))];
+        Block[] all = [.. _reached.SelectMany(static one => Read(one.Key, one.Value).GroupBy(static block => (block.Class, block.Name))
+                .SelectMany(static same => same.Index()))
+            .OrderByDescending(static one => one.Item.IsReached).DistinctBy(static one => (one.Item.Class, one.Item.Name, one.Index))
+            .Select(static one => one.Item)];
         HashSet<string> used = [.. all.Where(static one => one.IsReached).Select(static one => one.Class)];
         Block[] missed = [.. all.Where(static one => !one.IsReached && (!one.IsCatch || one.HasMethodRun))
             .OrderByDescending(one => used.Contains(one.Class)).ThenByDescending(static one => one.IsCatch || one.IsOfFailure)

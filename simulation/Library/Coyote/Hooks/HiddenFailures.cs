@@ -28,12 +28,20 @@ internal sealed class HiddenFailures
         }
     }
 
-    /// <summary>Whether a report is about an exception with which .NET has rejected a mistake.</summary>
-    internal bool HasMistakeIn(string report) =>
-        _thrown.ToArray().Any(one => Misuse.Is(one) && report.Contains(one.Message.Split('\n')[0].Trim(), StringComparison.Ordinal));
+    /// <summary>Whether a report is about a mistake, other than one with which the test finds a result missing.</summary>
+    internal bool HasMistakeIn(string report) => _thrown.ToArray().Any(one => (one is ObjectDisposedException || Misuse.Is(one))
+        && report.Contains(one.Message.Split('\n')[0].Trim(), StringComparison.Ordinal) && !IsOfCheck(one));
 
     /// <summary>Describes the first one, or returns null.</summary>
     internal string? Describe() => First() is var (origin, exception) ? $"{origin} {FailureText.Of(exception)}" : null;
+
+    // No check of a result calls a task or a lock wrongly.
+    private static bool IsOfCheck(Exception exception)
+    {
+        Type? thrower = CallSites.MethodsOf(exception).Select(static method => method.DeclaringType).FirstOrDefault(static type =>
+            CallSites.IsOwn(type) || type?.Namespace?.StartsWith("System.Threading", StringComparison.Ordinal) is true);
+        return thrower is null || thrower.Assembly.GetReferencedAssemblies().Any(static used => TestFrameworks.MarksTests(used.Name!));
+    }
 
     private (string Origin, Exception Exception)? First()
     {

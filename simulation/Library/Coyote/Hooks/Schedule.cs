@@ -84,9 +84,11 @@ internal sealed class Schedule
         return Latest;
     }
 
-    /// <summary>Whether a long stall explains the failure of this schedule, which is then no finding.</summary>
-    internal bool Excuses(string report) => Time.HasLongStall && IsRepeatable && !Locks.HasDeadlock && !Hidden.HasMistakeIn(report)
-        && !report.StartsWith("Data race", StringComparison.Ordinal);
+    /// <summary>Whether a stall explains the failure of this schedule, which is then no finding.</summary>
+    internal bool Excuses(string report) => IsRepeatable && !Locks.HasDeadlock && !Time.HasExceededStall && (Time.HasLongStall
+        ? !Hidden.HasMistakeIn(report)
+        : Time.Stalled > Time.LongestStall / ScheduleWaits.StallsPerLimit
+            && report.Split('\n')[0].Contains($"{typeof(TimeoutException)}: ", StringComparison.Ordinal));
 
     internal void BeginStep(ScheduleThread thread)
     {

@@ -5,6 +5,7 @@ using SimGraph.Posix.Causes;
 using SimGraph.Posix.Faults;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Interception.Races.Events;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Exceptions;
 using SimGraph.Simulation.Kernel.Interception;
@@ -54,6 +55,9 @@ internal sealed class ProcessTrails : WorkTrails
         _request = (_process.World.Scheduler.Turn, connection);
         base.OnRequest(connection);
     }
+
+    public override void OnLoopback(bool hasSent) =>
+        (_process.World.Interceptor as InterceptedRun)?.Accesses?.Races?.Report(hasSent ? MemoryEvent.Signal : MemoryEvent.Await, this);
 
     /// <summary>Returns the fault or the stop that explains an exception, or null.</summary>
     public FaultMark? CauseOf(Exception exception)

@@ -22,6 +22,9 @@ internal sealed class RunAccesses
     private readonly AddressTable<object> _ofMachines;
     private object? _latestOwner;
 
+    // The step that is in the middle of an update of the scenario's memory.
+    private long _updatingTurn = -1;
+
     private RunAccesses(InterceptedRun run, bool detects)
     {
         (_run, _ofMachines) = (run, run.Part<AddressTable<object>>());
@@ -64,8 +67,9 @@ internal sealed class RunAccesses
             subject = cell;
         }
 
-        // The code takes the address of an element before it changes that in place.
-        _latestOwner = kind == MemoryEvent.TakeAddress ? subject : _latestOwner;
+        // The code takes the address of an element before it changes that in place, and asks a collection for its enumerator.
+        _latestOwner = kind is MemoryEvent.TakeAddress or MemoryEvent.ReadObject or MemoryEvent.FinePoint ? subject ?? _latestOwner
+            : _latestOwner;
         Incarnation? process = _run.Preemptions.Preemptible;
         if (kind == MemoryEvent.CreateInTest && process is not null)
         {
@@ -76,11 +80,16 @@ internal sealed class RunAccesses
         {
             Races?.Answer(subject, ref address, index, kind, site);
         }
-        else if (process is not null && kind != MemoryEvent.RequestLock
-            && (isStatic || !AccessSite.IsOfTests(site) || IsOfMachine(subject ?? _latestOwner)))
+        else if (AccessSite.IsOfTests(site) && !isStatic && !IsOfMachine(subject ?? _latestOwner))
         {
-            if (_run.Preemptions.PreemptsAtAccesses && site is not AccessSite.Unnamed
-                && (EventOperands.IsPlainAccess(kind) || kind is >= MemoryEvent.PeekObject and <= MemoryEvent.WriteObject))
+            // The operands of an update may be in the scenario's memory too.
+            bool mayEnd = EventOperands.KindOf(kind) is not (MemoryEvent.Read or MemoryEvent.ReadReference);
+            _updatingTurn = AccessSite.StartsUpdate(site) ? _run.World.Scheduler.Turn : mayEnd ? -1 : _updatingTurn;
+        }
+        else if (process is not null && kind != MemoryEvent.RequestLock)
+        {
+            if (_run.Preemptions.PreemptsAtAccesses && site is not AccessSite.Unnamed && _updatingTurn != _run.World.Scheduler.Turn
+                && (EventOperands.IsPlainAccess(kind) || kind is >= MemoryEvent.PeekObject and <= MemoryEvent.FinePoint))
             {
                 _run.Preemptions.PassAccess(site);
             }

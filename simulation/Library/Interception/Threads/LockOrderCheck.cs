@@ -17,14 +17,14 @@ internal sealed class LockOrderCheck(InterceptedRun run)
     private static readonly TimeSpan HoldMax = TimeSpan.FromMinutes(1);
 
     private readonly LockOrders<Nested?> _orders = new(static _ => { });
-    private readonly HashSet<string> _pairs = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, (int Count, int[] Requests)> _pairs = new(StringComparer.Ordinal);
     private int _locks;
     private int _requests;
     private int _forced;
     private Nested? _held;
 
     /// <summary>The numbers of both requests, for each pair of places.</summary>
-    public List<int> Opposed { get; } = [];
+    public IEnumerable<int> Opposed => _pairs.Values.SelectMany(static pair => pair.Requests);
 
     /// <summary>Is called before each attempt to take a lock.</summary>
     public void Request(object gate)
@@ -70,14 +70,24 @@ internal sealed class LockOrderCheck(InterceptedRun run)
 
         // Any two steps of the pool may run at once.
         object actor = self.Kind == RunThreadKind.Worker ? request : self;
-        if (_orders.Add(actor, request.Held, request.Wanted, request) is { } opposite && _pairs.Count < PairsMax
-            && string.Join(" and ", new[] { opposite.Place, place }.Order(StringComparer.Ordinal)) is var pair && _pairs.Add(pair))
+        if (_orders.Add(actor, request.Held, request.Wanted, request) is { } opposite)
         {
-            Opposed.AddRange(opposite.Number, request.Number);
-            run.World.Findings.CountOpposedLocks(pair);
+            Note(opposite, request);
         }
 
         return request;
+    }
+
+    // A program may keep the orders apart only in some of its phases. So the seed chooses among the occurrences of two places.
+    private void Note(Nested first, Nested second)
+    {
+        string places = string.Join(" and ", new[] { first.Place, second.Place }.Order(StringComparer.Ordinal));
+        if (_pairs.TryGetValue(places, out (int Count, int[] Requests) known) || _pairs.Count < PairsMax)
+        {
+            bool isChosen = StableHash.Mix(StableHash.Combine(run.World.Options.Seed, (ulong)known.Count)) % (ulong)(known.Count + 1) == 0;
+            _pairs[places] = (known.Count + 1, isChosen ? [first.Number, second.Number] : known.Requests);
+            run.World.Findings.CountOpposedLocks(places);
+        }
     }
 
     private string NameOf(object gate)

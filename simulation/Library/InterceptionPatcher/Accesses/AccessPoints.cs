@@ -68,6 +68,22 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         }
     }
 
+    /// <summary>Plans points that the detector ignores: where a loop over a collection has begun, and at arrays with dimensions.</summary>
+    public IEnumerable<Insertion> PlanFinePoints(MethodDefinition method)
+    {
+        Instruction[] calls = method.Name == ".cctor" ? [] : [.. method.Body.Instructions.Where(static one =>
+            one is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference called } && CodeInsertion.StartOf(one) == one
+            && (called.DeclaringType.IsArray || (called.Name == "GetEnumerator" && FrameworkCalls.MayUseObjectsOf(called.DeclaringType))))];
+        foreach ((Instruction call, string label) in _labels.Of(method, calls))
+        {
+            var called = (MethodReference)call.Operand;
+            string text = called.DeclaringType.IsArray ? "used an array element" : "read the first item";
+            string? site = SiteOf(new(call, MemoryEvent.FinePoint, call), $"{text} at {label.Split(" at ", 2)[1]}", method);
+            yield return called.DeclaringType.IsArray ? new(call, hook.AtFirstArgument(called, hook.OfObject(MemoryEvent.FinePoint, site)))
+                : new Insertion(call, Before: [], hook.Of(Instruction.Create(OpCodes.Ldnull), MemoryEvent.FinePoint, site));
+        }
+    }
+
     // Names a lambda or a state machine after its source method, so that the name survives unrelated edits.
     public static string NameOf(IMemberDefinition member)
     {
@@ -125,6 +141,7 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
     // The classes of the test itself, such as its fixture, also keep the singletons of the application.
     private bool IsCreationByTest(Instruction creation) => IsOfTests && creation switch
     {
+        { OpCode.Code: Code.Newobj, Operand: MethodReference { DeclaringType.IsArray: true } } => ReportsAllCreations,
         { OpCode.Code: Code.Newobj, Operand: MethodReference { DeclaringType: { Namespace: not "System" } type } } =>
             (ReportsAllCreations || type.Scope != module) && !StackTypes.IsStruct(type),
         _ => ReportsAllCreations && creation.OpCode.Code == Code.Newarr,
@@ -182,7 +199,7 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         string? target = field is null ? null : NameOf(field);
         string site = AccessSite.Of(label, NameOf(method), target, LazyInitialization.Is(access), IsOfTests, point.Key);
         _characters += site.Length;
-        return site;
+        return IsOfTests && Updates.BeginAt(access) ? AccessSite.AsStartOfUpdate(site) : site;
     }
 
     private Instruction[] Report(Point point, string? site)

@@ -27,7 +27,9 @@ internal sealed class CodePlaces
             name = name.StartsWith('<') ? name : type.Name;
         }
 
-        _name = $"{type.Name.Split('`')[0]}.{(name.StartsWith('<') ? name.TrimStart('<').Split('>')[0] : name)}";
+        // The name of a file-local class begins with that of its file.
+        string owner = type.Name.StartsWith('<') ? type.Name.Split("__", 2)[^1] : type.Name;
+        _name = $"{owner.Split('`')[0]}.{(name.StartsWith('<') ? name.TrimStart('<').Split('>')[0] : name)}";
     }
 
     /// <summary>Names a block of code by its first line. The compiler's own instructions before that have none.</summary>

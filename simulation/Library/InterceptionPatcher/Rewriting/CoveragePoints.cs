@@ -37,7 +37,7 @@ internal sealed class CoveragePoints(HookBridge bridge)
                 && (!method.IsSpecialName || Decides(method)));
 
     private static bool IsOfCompiler(MethodDefinition method) =>
-        Has(method, "CompilerGeneratedAttribute") || method.DeclaringType.Name.StartsWith('<');
+        Has(method, "CompilerGeneratedAttribute") || PatchedFiles.IsOfCompiler(method.DeclaringType.Name);
 
     private static bool Decides(MethodDefinition method) =>
         method.Body.Instructions.Any(static one => one.OpCode.FlowControl == FlowControl.Cond_Branch);
@@ -46,7 +46,8 @@ internal sealed class CoveragePoints(HookBridge bridge)
         type.Name.StartsWith('<') && type.Name.Contains(">d", StringComparison.Ordinal);
 
     private static bool IsGenerated(TypeDefinition type) => Has(type, "GeneratedCodeAttribute")
-        || (type.DeclaringType is { } outer ? IsGenerated(outer) : type.Name.StartsWith('<') || CodeFacts.IsGenerated(type));
+        || (type.DeclaringType is { } outer ? IsGenerated(outer)
+            : PatchedFiles.IsOfCompiler(type.Name) || type.Name == "<Module>" || CodeFacts.IsGenerated(type));
 
     private static bool Has(ICustomAttributeProvider member, string attribute) => member.HasCustomAttributes
         && member.CustomAttributes.Any(one => one.AttributeType.Name.EndsWith(attribute, StringComparison.Ordinal));
@@ -55,8 +56,7 @@ internal sealed class CoveragePoints(HookBridge bridge)
     private static IEnumerable<ExceptionHandler> CatchBlocksOf(MethodDefinition method) => method.Body.ExceptionHandlers
         .Where(static block => block.HandlerType is ExceptionHandlerType.Catch or ExceptionHandlerType.Filter)
         .SkipLast(IsStateMachine(method.DeclaringType) ? 1 : 0)
-        .Where(block => !IsStateMachine(method.DeclaringType) || block.CatchType?.Name != nameof(Object)
-            || block.HandlerStart.OpCode == OpCodes.Pop);
+        .Where(static block => block.CatchType?.Name != nameof(Object) || block.HandlerStart.OpCode == OpCodes.Pop);
 
     private void Insert(MethodDefinition method)
     {

@@ -42,6 +42,10 @@ internal abstract class WorkTrails(ProgramCauses causes) : ICallResults
         }
     }
 
+    public virtual void OnLoopback(bool hasSent)
+    {
+    }
+
     public void OnDiskResult(bool hasFailed)
     {
         if (hasFailed)

@@ -85,6 +85,7 @@ internal sealed class ConnectionCauses
 
         Peer.TrafficAt = Now;
         _inTransitSince ??= Now;
+        (Peer.Machine == _program.Machine ? _program.Results : null)?.OnLoopback(hasSent: true);
         if (_isClient)
         {
             WaitingSince ??= Now;
@@ -115,6 +116,7 @@ internal sealed class ConnectionCauses
     {
         (Peer.TrafficAt, WaitingSince) = (Now, null);
         _isReading = false;
+        (Peer.Machine == _program.Machine ? _program.Results : null)?.OnLoopback(hasSent: false);
         if (_isClient && (_refusal is not null || IsServerError(bytes)))
         {
             Fail(_refusal ?? FaultTrail.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());

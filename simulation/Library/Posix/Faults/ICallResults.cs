@@ -13,4 +13,7 @@ internal interface ICallResults
 
     /// <summary>A call has received bytes. The server is null if they come from a client.</summary>
     void OnReceived(Machine? server);
+
+    /// <summary>A call has sent or received bytes on a connection within its machine.</summary>
+    void OnLoopback(bool hasSent);
 }

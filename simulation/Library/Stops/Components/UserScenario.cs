@@ -70,7 +70,7 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Deleg
             !report.Counters.ContainsKey(UserCounters.Exited) ? null
                 : $"the stop in {Count(UserCounters.Exited, "plan")} whose process has ended {UserCounters.AtOnce}",
             "later stops (set RunTime)",
-            PatchedRuntime.IsLoaded ? "races at fields that are not volatile" : "races between threads",
+            PatchedRuntime.IsLoaded ? "races at the plain fields of packages" : "races between threads",
         ];
         string made = !subject.HasCalls ? ", but nothing has used it"
             : $", with {Count(UserCounters.Succeeded, "successful call")} and {Count(UserCounters.FailedCalls, "failed call")}";

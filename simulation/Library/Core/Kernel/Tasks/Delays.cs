@@ -7,10 +7,8 @@ internal static class Delays
 {
     /// <summary>The end of a delay is a timeout only if it competes with other work.</summary>
     public static bool IsSleep(object? state) => state is Task delay
-        ? IsDelay(delay) && !IsInWhenAny(delay)
+        ? delay.GetType().Name is "DelayPromise" or "DelayPromiseWithCancellation" && !IsInWhenAny(delay)
         : state?.GetType().DeclaringType == typeof(PeriodicTimer);
-
-    public static bool IsDelay(Task task) => task.GetType().Name is "DelayPromise" or "DelayPromiseWithCancellation";
 
     /// <summary>Whether <c>Task.WhenAny</c> waits for a task.</summary>
     public static bool IsInWhenAny(Task task) =>

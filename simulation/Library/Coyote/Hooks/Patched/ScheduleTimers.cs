@@ -29,10 +29,7 @@ internal sealed class ScheduleTimers(Schedule schedule)
         {
             IsOfDotNet = IdleTimers.IsOfDotNet(timer, state),
         };
-
-        // WaitAsync is the limit of a wait.
-        TimeSpan stall = schedule.Time.LongestStall / (state is Task task && !Delays.IsDelay(task) ? ScheduleWaits.StallsPerLimit : 1);
-        ITimer backing = _timers[timer] = schedule.Time.CreateTimer(() => Fire(source), stall, source);
+        ITimer backing = _timers[timer] = schedule.Time.CreateTimer(() => Fire(source), schedule.Time.LongestStall, source);
         schedule.Tasks.Watch?.Note((timer, source.Callback, state), () => schedule.Time.IsSet(timer));
         return backing.Change(RuntimeTimers.TimeOf(dueMilliseconds), RuntimeTimers.TimeOf(periodMilliseconds));
     }

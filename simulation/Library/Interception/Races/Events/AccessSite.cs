@@ -11,9 +11,15 @@ internal static class AccessSite
 
     private const char OfTests = 't';
     private const char Initializing = 'i';
+    private const char Updating = 'u';
 
     public static string Of(string label, string method, string? field, bool initializes, bool isOfTests, string? key = null) =>
         $"{label}\n{method}\n{field}\n{key}{(initializes ? Initializing : '-')}{(isOfTests ? OfTests : '-')}";
+
+    /// <summary>Marks the site of a read whose result the code is about to write back.</summary>
+    public static string AsStartOfUpdate(string site) => $"{site[..^2]}{Updating}{site[^1]}";
+
+    public static bool StartsUpdate(string site) => site is [.., Updating, _];
 
     public static ReadOnlySpan<char> KeyOf(string? site) => site is null or Unnamed ? [] : site.AsSpan()[(site.LastIndexOf('\n') + 1)..^2];
 

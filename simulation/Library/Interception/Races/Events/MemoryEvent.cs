@@ -61,7 +61,7 @@ internal enum MemoryEvent
     ReadObject,
     WriteObject,
 
-    /// <summary>Before an operation at which only the search of <c>--preemptions</c> switches threads. The detector ignores it.</summary>
+    /// <summary>A point at which only some runs switch threads, as under <c>--preemptions</c>. The detector ignores it.</summary>
     FinePoint,
 
     /// <summary>Before a call of the framework that receives a buffer. These events also carry a <see cref="BufferUse"/>.</summary>
