@@ -61,7 +61,7 @@ public sealed class SharedObjectTests
         static _ =>
         {
             using var stream = new MemoryStream();
-            while (stream.Length < 5000)
+            for (List<int> written = []; stream.Length < 5000; written.Add(0))
             {
                 stream.WriteByte(0);
             }

@@ -11,7 +11,7 @@ public sealed class LockOrderTests
 
     [Fact]
     public void Threads_that_never_overlap_are_driven_into_their_deadlock() => Assert.Matches(
-        "(?s)liveness.deadlock.*each other's locks.*until another thread takes the locks in the opposite order.*SIMGRAPH_REPLAY",
+        "(?s)each other's locks.*until another thread takes the locks in the opposite order.*SIMGRAPH_REPLAY.*deadlock in .*Pay",
         Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(Payments(pause: 5000), options: FewSeeds)).Message);
 
     [Fact]

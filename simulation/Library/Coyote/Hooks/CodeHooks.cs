@@ -130,9 +130,13 @@ internal static class CodeHooks
             is [.. var type, _] && type.SequenceEqual(target.GetType().Name);
         if ((isChanged ? target : CollectionCalls.CollectionOf(target)) is { } collection && CanSwitch())
         {
-            StepLog.Approach();
-            CollectionCalls.Interleave(collection, isWrite, method, place);
-            StepLog.Add(isWrite ? StepKind.Write : StepKind.Read, $"a {collection.GetType().Name.Split('`')[0]}", place);
+            CollectionCalls.Check(collection, isWrite, method, place);
+            if (TryCountAccess(method, place))
+            {
+                StepLog.Approach();
+                CollectionCalls.Interleave(collection, isWrite, method, place);
+                StepLog.Add(isWrite ? StepKind.Write : StepKind.Read, $"a {collection.GetType().Name.Split('`')[0]}", place);
+            }
         }
         else if (target?.GetType().Namespace == "System.Collections.Concurrent")
         {
@@ -140,11 +144,14 @@ internal static class CodeHooks
         }
     }
 
+    private static bool TryCountAccess(string memory, string place) =>
+        StepLog.TryCountAccess(memory, place, ScheduleThread.Current!.Schedule.Time.StepLimit / LinesPerLimit);
+
     private static void Access(StepKind kind, string memory, string place)
     {
         // The watch pauses a thread for a few steps, in which the others must get far.
-        if ((kind == StepKind.Wait || !AccessWatch.IsOn) && CanSwitch() && (kind is not (StepKind.Read or StepKind.Write)
-            || StepLog.TryCountAccess(memory, place, ScheduleThread.Current!.Schedule.Time.StepLimit / LinesPerLimit)))
+        if ((kind == StepKind.Wait || !AccessWatch.IsOn) && CanSwitch()
+            && (kind is not (StepKind.Read or StepKind.Write) || TryCountAccess(memory, place)))
         {
             StepLog.Approach();
             SchedulingPoint.Interleave();

@@ -31,18 +31,22 @@ internal static class CollectionCalls
         _ => null,
     };
 
-    /// <summary>Lets other threads run just before a call.</summary>
-    internal static void Interleave(object collection, bool isWrite, string method, string place)
+    /// <summary>Fails the schedule if another thread is about to make a conflicting call.</summary>
+    internal static void Check(object collection, bool isWrite, string method, string place)
     {
-        List<Call> pending = _pending;
-        foreach (Call other in pending)
+        foreach (Call other in _pending)
         {
             Specification.Assert(
                 other.Collection != collection || !(isWrite || other.IsWrite),
                 "Data race on an object that is not thread-safe: {0} at {1} can overlap {2} at {3}.",
                 method, place, other.Method, other.Place);
         }
+    }
 
+    /// <summary>Lets other threads run just before a call.</summary>
+    internal static void Interleave(object collection, bool isWrite, string method, string place)
+    {
+        List<Call> pending = _pending;
         var call = new Call(collection, isWrite, method, place);
         pending.Add(call);
         SchedulingPoint.Interleave();

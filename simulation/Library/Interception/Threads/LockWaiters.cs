@@ -148,7 +148,13 @@ internal sealed class LockWaiters(InterceptedRun run)
         {
             self.WaitsFor = Subject;
             string waits = string.Join(", and another ", cycle.Select(run.Waits.Describe));
-            run.Process.Machine.Fail(ViolationClass.Liveness, "liveness.deadlock", $"threads wait for each other's locks: one {waits}");
+            IEnumerable<string> methods = cycle.SelectMany(thread => run.Baton.Ask(thread, CallSites.OwnMethods).Take(1))
+                .Select(CallSites.NameOf).Distinct().Order(StringComparer.Ordinal);
+            run.World.Fail(new Violation(ViolationClass.Liveness, "liveness.deadlock", $"threads wait for each other's locks: one {waits}")
+            {
+                Machine = run.Process.Machine.Name,
+                Thrower = InterceptedRun.Really(() => string.Join(", ", methods)) is [_, ..] places ? new(places, Source: null) : null,
+            });
         }
     }
 

@@ -116,11 +116,11 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
         if (isOwn(type) || LibraryOf(type) is not { } library)
         {
             // Top-level statements put unrelated handlers into one class. A type of .NET says less about its reason than one of the user,
-            // so the method that has seen the outage must be among those that it leaves.
+            // so the method that has seen the outage must be among those that it leaves, and its work must have had no answer.
             Type[] types = [.. TypesIn(origin.Exception)];
             return types.Select(Outermost).FirstOrDefault() is { FullName: not "Program" } thrower
                 ? witnesses.LastOrDefault(witness => witness.IsLasting && Outermost(witness.Method) == thrower
-                    && (isOwn(type) || (isOwn(thrower) && types.Contains(witness.Method)))).Fault
+                    && (isOwn(type) || (isOwn(thrower) && origin.Trail.Answer is null && types.Contains(witness.Method)))).Fault
                 : null;
         }
 

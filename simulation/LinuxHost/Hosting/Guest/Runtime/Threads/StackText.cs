@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Interception.Races.Detection;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
@@ -32,6 +33,7 @@ internal static class StackText
     public static string OfProgram(StackTrace stack)
     {
         List<string> lines = Caller.Unsimulated(stack.ToString).Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
+            .Where(static line => !line.Contains($" {typeof(RaceDetector).Namespace}.", StringComparison.Ordinal))
             .TakeWhile(static line => !line.Contains(" SimGraph.Simulation.", StringComparison.Ordinal))
             .Where(static line => !IsCallOfMain(line))
             .SkipWhile(static line => line.Contains(" System.Threading.", StringComparison.Ordinal) && !IsTaskWait(line))
