@@ -41,7 +41,10 @@ public sealed class StartUpTimeTests
                 await Task.Yield();
             }
 
-            await harness.Clock.DelayAsync(TimeSpan.FromDays(2), CancellationToken.None);
+            while (true)
+            {
+                await harness.Clock.DelayAsync(TimeSpan.FromDays(2), CancellationToken.None);
+            }
         });
         var options = new ExplorerOptions { Time = Limit, Jobs = 1, Clock = _clock };
         CampaignReport report = new Explorer(scenario, options) { Watcher = () => Interlocked.Increment(ref watched) }

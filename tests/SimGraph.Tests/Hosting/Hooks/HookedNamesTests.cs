@@ -10,7 +10,7 @@ public sealed partial class HookedNamesTests
     private static readonly string[] Folders =
     [
         "LinuxHost/Hosting/Guest", "LinuxHost/Suites/Guest", "LinuxHost/Hosting/Driver/Systems/Aspire/Inspection",
-        "LinuxHost/Adapters/TestRunner", "LinuxHost/Adapters/SqlServerStandIn", "Rules/Exceptions",
+        "LinuxHost/Adapters/TestRunner", "LinuxHost/Adapters/SqlServerStandIn", "Rules/Exceptions", "Library/Core/Kernel/Exceptions",
     ];
 
     // The engine for containers reads JSON with similar calls.
@@ -27,7 +27,8 @@ public sealed partial class HookedNamesTests
         ];
 
         // The patcher refuses a runtime that lacks a name that it knows.
-        HashSet<string> known = [.. SourcesIn("LinuxHost/Hosting/Patching").SelectMany(LiteralsIn).SelectMany(PartsOf)];
+        IEnumerable<string> patcher = SourcesIn("LinuxHost/Hosting/Patching").Concat(SourcesIn("Library/InterceptionPatcher/Accesses"));
+        HashSet<string> known = [.. patcher.SelectMany(LiteralsIn).SelectMany(PartsOf)];
         known.UnionWith(HookGaps.All.SelectMany(static hook => hook.Names.Concat(hook.Types)).SelectMany(PartsOf));
         string[] read =
         [
@@ -64,7 +65,7 @@ public sealed partial class HookedNamesTests
 
     // A call that takes the name of a type or a member, up to its closing parenthesis; or an index of a Reflected.
     [GeneratedRegex("""
-        (\b(Members\.(Read|Is|Get|Method)|ProgramObjects\.Call|FieldOf|TypeOf|FindType|ServiceOf|(?<![.\w])Call)
+        (\b((Runtime)?Members\.(Read(Property)?|Is|Get|Method)|ProgramObjects\.Call|FieldOf|TypeOf|FindType|ServiceOf|(?<![.\w])Call)
         |\.(Get(Type|Method|Field|Property|Interface)|Is|All|Last|Set|Call(?!\("sqlite)|Variable))
         \((?>[^()=]|(?<open>\()|(?<-open>\)))*(?(open)(?!))\)
         |(?<=[\w)\]])\["[A-Z][a-z]\w*"\](?=\[|\.(Text|Value|Number|Items|Call))

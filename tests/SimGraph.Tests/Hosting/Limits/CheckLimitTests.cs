@@ -11,7 +11,7 @@ public sealed partial class CheckLimitTests
     // The folders of simulation/ whose code decides what is checked. The decoders of protocols in Rules do not.
     private static readonly string[] Folders =
     [
-        "Library/Interception/Races/Detection", "Library/InterceptionPatcher/Accesses",
+        "Library/Interception/Races/Detection", "Library/InterceptionPatcher/Accesses", "Library/Posix/Causes",
         "LinuxHost/Hosting/Driver/Systems/Sweeps", "LinuxHost/Hosting/Guest/Calls",
         "LinuxHost/Hosting/Guest/Runtime/Rewriting", "LinuxHost/Hosting/Guest/Runtime/Verdicts", "LinuxHost/Hosting/Guest/Stops",
         "LinuxHost/Suites/Driver/Applications", "LinuxHost/Suites/Driver/Campaigns", "LinuxHost/Suites/Guest/Applications",
